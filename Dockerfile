@@ -3,12 +3,11 @@
 FROM node:24-slim AS build
 WORKDIR /opt/nara-tab
 COPY package.json package-lock.json ./
-RUN npm ci
+# The build follows separately, so that Docker caches the dependencies.
+RUN npm ci --ignore-scripts
 COPY . .
 RUN npm run build
-# Remove the development dependencies and the SQLite driver for older versions of Node, but keep the
-# optional peer dependency for preview images.
-RUN npm pkg delete devDependencies optionalDependencies overrides peerDependenciesMeta && npm prune
+RUN npm prune --omit=dev --ignore-scripts
 
 FROM node:24-slim
 COPY --from=build /opt/nara-tab/LICENSE /opt/nara-tab/
@@ -16,6 +15,7 @@ COPY --from=build /opt/nara-tab/NOTICE.md /opt/nara-tab/
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/
 COPY --from=build /opt/nara-tab/node_modules /opt/nara-tab/node_modules
 COPY --from=build /opt/nara-tab/dist /opt/nara-tab/dist
+COPY --from=build /opt/nara-tab/entries /opt/nara-tab/entries
 # Put the CLI on the PATH for administration commands: docker exec CONTAINER nara-tab status
 RUN chmod +x /opt/nara-tab/dist/server/main.js && ln --symbolic /opt/nara-tab/dist/server/main.js /usr/local/bin/nara-tab
 # The server creates its data directory in the working directory. Use a persistent volume, because

@@ -16,6 +16,7 @@ x-nats: &nats
   # No port is published, so only the other containers can reach NATS.
   entrypoint:
     - /nats-server
+    - --config=/etc/nats.conf
     - --jetstream
     - --store_dir=/data
     - --cluster_name=nara
@@ -44,15 +45,15 @@ services:
   nats-1:
     <<: *nats
     command: [--name=nats-1]
-    volumes: ["nats-1:/data"]
+    volumes: ["nats-1:/data", "./deploy/nats.conf:/etc/nats.conf:ro"]
   nats-2:
     <<: *nats
     command: [--name=nats-2]
-    volumes: ["nats-2:/data"]
+    volumes: ["nats-2:/data", "./deploy/nats.conf:/etc/nats.conf:ro"]
   nats-3:
     <<: *nats
     command: [--name=nats-3]
-    volumes: ["nats-3:/data"]
+    volumes: ["nats-3:/data", "./deploy/nats.conf:/etc/nats.conf:ro"]
 
   # A server responds to its own host name, so other containers can scrape its metrics.
   server-1:

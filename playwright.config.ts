@@ -2,6 +2,9 @@ import { availableParallelism } from "node:os";
 import { defineConfig } from "@playwright/test";
 import { ensureChromium } from "./tests/e2e/support/chromium.ts";
 import { chromiumArgs } from "./tests/e2e/support/chromium-args.ts";
+import { setTestEnvironment } from "./tests/support/environment.ts";
+
+setTestEnvironment();
 
 /** Specs that take minutes or need other servers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";

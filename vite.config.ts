@@ -1,7 +1,7 @@
 /**
- * Configures `vite build`, which builds the page and the lab into dist/page, and everything that
- * runs on Node into dist/server. scripts/build-library.mjs adds the library's browser build and its
- * types.
+ * Configures the part of `npm run build` that builds the page and the lab into dist/page, and
+ * everything that runs on Node into dist/server. scripts/build-library.mjs adds the library's browser
+ * build and its types.
  */
 
 import { readFileSync } from "node:fs";

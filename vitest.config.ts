@@ -1,5 +1,8 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { setTestEnvironment } from "./tests/support/environment.ts";
+
+setTestEnvironment();
 
 /**
  * Tests that take minutes, need an external program, or measure their own process. `npm run

@@ -24,7 +24,7 @@ function report(/** @type {string} */ subject, /** @type {string} */ line) {
   printed.set(subject, line);
 }
 
-const nara = await createNara({ ...network, attentive: true });
+const nara = await createNara(network);
 await nara.start();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => nara.stop());
 console.log(`This is what ${nara.name} believes. Other naras may disagree.`);

@@ -1,7 +1,8 @@
 /**
  * Builds the library for browsers, and the type declarations of all entry points, into
- * dist/library. Run `tsc` first: this script bundles the declarations from dist/types.
+ * dist/library.
  */
+import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { dts } from "rolldown-plugin-dts";
 import { build, runnerImport } from "vite";
@@ -37,6 +38,11 @@ await build({
     lib: { entry: "src/library/index.ts", formats: ["es"], fileName: "browser" },
     rolldownOptions: { output: { codeSplitting: false, minify: true } },
   },
+});
+// Write a declaration for each module into dist/types, and bundle those. `npm run check` checks types.
+const tsc = "node_modules/@typescript/native/bin/tsc";
+execFileSync(process.execPath, [tsc, "-p", "tsconfig.library.json", "--noCheck"], {
+  stdio: "inherit",
 });
 await build({
   configFile: false,

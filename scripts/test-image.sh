@@ -40,7 +40,8 @@ local)
     [ "$(node --print 'parseInt(process.versions.node)')" -ge 24 ] || fail "the image needs Node 24"
     mkdir "$work/build" "$work/image" "$work/volume"
     sed -n 's/^!//p' .dockerignore | tar --create --files-from - | tar --extract --directory "$work/build"
-    (cd "$work/build" && bash -euxc "$(sed -n 's/^RUN \(npm .*\)/(\1)/p' Dockerfile)")
+    steps=$(sed -n 's/^RUN \(npm .*\)/(\1)/p' Dockerfile)
+    (cd "$work/build" && bash -euxc "$steps")
     sed -n 's|^COPY --from=build /opt/nara-tab/\([^ ]*\) .*|\1|p' Dockerfile |
       while read -r path; do mv "$work/build/$path" "$work/image"; done
     rm -rf "$work/build"
@@ -91,13 +92,14 @@ first_residents=$(residents)
 upload=$url/rendezvous/$(printf '%064d' 1)
 request --request PUT --data survivor "$upload" || fail "the server stores nothing"
 admin block 192.0.2.0/24 || fail "administration commands do not work"
-# Preview images need the optional native dependency, which pruning must keep. The image of an
+# Preview images need a native dependency, which pruning must keep. The image of an
 # unknown nara has the status 404.
 [ "$(curl --silent --max-time 30 --output /dev/null --write-out '%{content_type}' "$url/card/alice.png")" = image/png ] ||
   fail "the server renders no preview images"
 [[ "$(request "$url/licences.txt")" = *"Package: mqtt"* ]] || fail "the page's licences are missing"
 has_package @fontsource-variable/lora/LICENSE || fail "the font's licence is missing"
-! has_package @photostructure/sqlite || fail "the image has a SQLite driver that it never loads"
+has_package @photostructure/sqlite || fail "the SQLite driver for an older base image is missing"
+! has_package vite || fail "the image has development dependencies"
 stop || fail "the server did not shut down cleanly"
 
 start_and_check

@@ -19,10 +19,11 @@ if (extraArguments.length > 0) {
   process.exit(1);
 }
 
-// Before Node 24, a closed database stays open until it is garbage-collected, and Windows cannot
-// delete or rename an open database.
-if (process.platform === "win32" && Number.parseInt(process.versions.node, 10) < 24) {
-  console.error(`On Windows, the tests need Node 24 or later, but this is ${process.version}.`);
+// With the SQLite driver for older versions, a closed database stays open until it is
+// garbage-collected, and Windows cannot delete or rename an open database.
+const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
+if (process.platform === "win32" && major * 1000 + minor < 24_015) {
+  console.error(`On Windows, the tests need Node 24.15 or later, but this is ${process.version}.`);
   process.exit(1);
 }
 

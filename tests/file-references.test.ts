@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
-const folders = ["bench", "docs", "examples", "public", "scripts", "src", "tests"];
+const folders = ["bench", "docs", "entries", "examples", "public", "scripts", "src", "tests"];
 /** The changelog names files of the past, and tutorials name those that the reader creates. */
 const unchecked = /^CHANGELOG|^docs\/(tutorials|how-to\/adding-a-service)|node_modules/;
 

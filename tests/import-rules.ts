@@ -272,7 +272,7 @@ export const importRules: Rule[] = [
   }),
   ...allowOnly("the lab can reach neither user data nor a server", sources("lab/"), [
     naraAndApp,
-    sources("lab/", "simulation/", "shared/", "locales/", "adapters/clock.ts"),
+    sources("lab/", "simulation/", "shared/", "locales/", "adapters/(?:clock|transform-bytes).ts"),
     pureLibraries,
     packages("comlink", "fast-check"),
   ]),

@@ -8,7 +8,15 @@ import { followTutorial } from "./support/follow-tutorial.ts";
 test("the guide's built-in service patches six files, compiles, and passes its test", () => {
   const folder = mkdtempSync(join(tmpdir(), "nara-tutorial-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const path of ["src", "tests", "bench", "scripts", "package.json", "tsconfig.json"]) {
+  for (const path of [
+    "entries",
+    "src",
+    "tests",
+    "bench",
+    "scripts",
+    "package.json",
+    "tsconfig.json",
+  ]) {
     cpSync(path, join(folder, path), { recursive: true });
   }
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"), "junction");

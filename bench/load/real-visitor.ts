@@ -37,7 +37,11 @@ export async function startRealVisitor(
   { WebSocket, received }: VisitorSockets,
 ): Promise<RealVisitor> {
   const nara = await createNaraOn(
-    { createPlaza: (url) => createNodePlaza({ url }), WebSocket },
+    {
+      createPlaza: (url) => createNodePlaza({ url }),
+      sendsHeaders: false,
+      openSocket: (url, protocols) => new WebSocket(url, protocols),
+    },
     { server, device: createMemoryDevice() },
   );
   await nara.start({ timeoutMs: Number.POSITIVE_INFINITY });

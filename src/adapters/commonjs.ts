@@ -15,3 +15,6 @@ mqttPacket.writeToStream.cacheNumbers = false;
 
 /** Loads mqtt.js, which only a process with an external broker needs. */
 export const requireMqttClient = (): typeof import("mqtt").MqttClient => require("mqtt").MqttClient;
+
+/** Loads the JSON parser that reports positions, which only a configuration file needs. */
+export const requireJsonParser = (): typeof import("jsonc-parser") => require("jsonc-parser");

@@ -95,6 +95,13 @@ export function createIndexedDbStore(name: string, onClosed = (): void => {}): D
   };
 }
 
+/**
+ * Returns entries as those of a `DeviceStore`. A damaged value that is not text is passed on
+ * unchanged, so that the user data can keep and report it.
+ */
+export const asDeviceEntries = (entries: readonly DatabaseEntry[]) =>
+  entries.filter(([, value]) => value !== undefined) as [key: string, value: string][];
+
 export const isQuotaError = (error: unknown): boolean => /Quota/i.test(String(error));
 
 export function createInMemoryStore(): KeyValueStore {

@@ -5,15 +5,15 @@
 
 import { base64urlnopad } from "@scure/base";
 import * as v from "valibot";
+import { transformBytes } from "../adapters/transform-bytes.ts";
 import { err, ok, type Result } from "../nara/base/result.ts";
+import { fromUtf8 } from "../nara/codec/utf8.ts";
 import type { LabLinkError } from "./contract/player-api.ts";
 import { cast, labScript, runTime } from "./contract/script.ts";
 import { experiments } from "./experiments/experiments.ts";
 
 /** Bounds both the fragment and its JSON. The largest script within `labLimits` fits. */
 const maxBytes = 128 * 1024;
-/** A browser inflates each chunk at once, to as much as a thousand times its size. */
-const chunkBytes = 1024;
 
 const identifier = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
 const anyBuildsLink = v.object({ build: v.number() });
@@ -63,22 +63,11 @@ export async function parseLink(
   return err(["max_length", "max_value"].includes(parsed.issues[0].type) ? "oversized" : "damaged");
 }
 
-/** Rejects if any layer of the encoding is malformed. */
-async function inflateJson(fragment: string): Promise<Result<unknown, "oversized">> {
+/** Rejects if the base64 or the JSON is malformed. */
+async function inflateJson(fragment: string): Promise<Result<unknown, "oversized" | "damaged">> {
   if (fragment.length > maxBytes) return err("oversized");
   const bytes = base64urlnopad.decode(fragment);
-  const chunks = new ReadableStream<BufferSource>({
-    start(controller) {
-      for (let at = 0; at < bytes.length; at += chunkBytes)
-        controller.enqueue(bytes.slice(at, at + chunkBytes));
-      controller.close();
-    },
-  });
-  const reader = chunks.pipeThrough(new DecompressionStream("deflate")).getReader();
-  let json = new Blob();
-  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-    json = new Blob([json, chunk.value]);
-    if (json.size > maxBytes) return reader.cancel().then(() => err("oversized"));
-  }
-  return ok(JSON.parse(await json.text()));
+  const json = await transformBytes(bytes, new DecompressionStream("deflate"), maxBytes);
+  if (json.ok) return ok(JSON.parse(fromUtf8(json.value)));
+  return err(json.error === "too large" ? "oversized" : "damaged");
 }

@@ -1,5 +1,6 @@
 /** Implements the option `database`: stores a nara's identity and user data in IndexedDB. */
-import { createIndexedDbStore } from "../adapters/database.ts";
+import { asDeviceEntries, createIndexedDbStore } from "../adapters/database.ts";
+import { formatKey, withStorageFormat } from "../adapters/storage-format.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import type { NaraStorage } from "./create-nara.ts";
 import { PersistenceError } from "./persistence-error.ts";
@@ -13,7 +14,7 @@ const openingNamespace = "nara-tab opening:";
 /**
  * Opens a database, and creates it if necessary. Takes it over from the nara that is using it.
  *
- * @throws if the database is unreadable or corrupt, or belongs to another nara
+ * @throws if the database is unreadable, corrupt or newer, or belongs to another nara
  */
 export async function openDatabase(name: string, options: IdentityOptions): Promise<NaraStorage> {
   const locks = globalThis.navigator?.locks;
@@ -31,19 +32,22 @@ async function takeDatabase(
   name: string,
   options: IdentityOptions,
 ): Promise<NaraStorage> {
-  const { release, stolen } = await stealLock(locks, namespace + name);
   let isClosed = false;
   // After a deletion, a write would create a database that has user data but no soul.
-  const database = createIndexedDbStore(namespace + name, () => {
-    isClosed = true;
-  });
+  const database = withStorageFormat(
+    createIndexedDbStore(namespace + name, () => {
+      isClosed = true;
+    }),
+  );
+  // This rejects newer data before the nara that is using it has been stopped.
+  await database.get(formatKey);
+  const { release, stolen } = await stealLock(locks, namespace + name);
   const close = async (): Promise<void> => {
     isClosed = true;
     release();
   };
   const device: DeviceStore = {
-    list: async (prefix) =>
-      (await database.list(prefix)).map(([key, value]) => [key, String(value)] as const),
+    list: async (prefix) => asDeviceEntries(await database.list(prefix)),
     async write(entries) {
       if (isClosed) throw new Error("the database is closed");
       await database.write(entries);
@@ -51,7 +55,8 @@ async function takeDatabase(
   };
   try {
     const slot = identitySlotIn(device, `the database "${name}"`);
-    const identity = await loadIdentity(slot, { ...options, ownData: device });
+    const hasOwnData = async () => (await database.list("")).some(([key]) => key !== formatKey);
+    const identity = await loadIdentity(slot, { ...options, hasOwnData });
     return { ...identity, device, takenOver: stolen.then(close), close };
   } catch (error) {
     await close();

@@ -6,7 +6,8 @@ import { openDatabase } from "./browser-database.ts";
 import type { LibraryPlatform } from "./create-nara.ts";
 
 export const browserPlatform = (): LibraryPlatform => ({
-  WebSocket,
+  sendsHeaders: false,
+  openSocket: (url, protocols) => new WebSocket(url, protocols),
   // The badge tells neighbours not to penalise the nara when its page is closed.
   host: { ...unknownHost, badges: { ...unknownHost.badges, browser: true } },
   createPlaza(url) {

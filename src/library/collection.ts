@@ -7,7 +7,8 @@ import type { Collection } from "../app/user-data/records.ts";
  *
  * @param name a name without a slash, which no other custom collection uses
  * @param schema the valibot schema of a record. Records are stored as JSON, so writing a value
- *   throws unless its JSON form matches the schema. Stored records that do not match are ignored
+ *   throws unless its JSON form matches the schema. Stored records that do not match are
+ *   kept, and listed in the view `unreadableRecords`
  * @category Service storage
  */
 export function collection<Value>(

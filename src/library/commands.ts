@@ -32,7 +32,8 @@ export interface NaraCommands {
   /**
    * Sends an end-to-end encrypted letter to a friend. Succeeds when the letter is stored locally.
    * The nara then retries until the friend has received it, also after a restart if it has sync,
-   * `dataDir`, `database` or `device`.
+   * `dataDir`, `database` or `device`. It gives up if the friend's mailbox refuses the letter, whose
+   * state in `historyWith` is then `rejected`.
    */
   writeLetter(key: string, text: string): Promise<Result<FriendMessageView, NaraError>>;
   /** Waves at a friend or teases it, even while the friend is offline. */

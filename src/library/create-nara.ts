@@ -19,23 +19,26 @@ import { type Cancel, type Log, noMesh, type Plaza, type Ports } from "../nara/b
 import type { Result } from "../nara/base/result.ts";
 import type { HostInfo } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
-import { mintSuitableIdentity, withNextSuitableName } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { suitsWish, validatePersonality } from "./attentive.ts";
+import { mintAsWished, renameAsWished, validatePersonality } from "./attentive.ts";
 import { ConnectionError, findConnectionFailure, findPlazaFailure } from "./connection-error.ts";
 import { createLibraryNara, type LibraryNaraDeps, type Nara } from "./library-nara.ts";
 import { codeIn, type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 import { throwPersistenceError } from "./persistence-error.ts";
 import { createReplaceableNara, type Replacements } from "./replaceable-nara.ts";
+import { parseHeaders, type RequestHeaders } from "./request-headers.ts";
 import { type IdentityOptions, identitySlotIn, loadIdentity } from "./stored-identity.ts";
 
 /** What differs between Node and browsers. */
 export interface LibraryPlatform {
-  readonly WebSocket: typeof WebSocket;
+  /** Whether WebSockets can carry the option `headers`. */
+  readonly sendsHeaders: boolean;
+  /** Opens a socket. It follows no redirect, so the headers reach no other host. */
+  openSocket(url: string, protocols: string | string[], headers: RequestHeaders): WebSocket;
   /** What the nara tells others about its machine. By default, nothing. */
   readonly host?: HostInfo;
   /** Implements the option `plaza`, without connecting. Fails if it does not support the URL. */
-  createPlaza(url: string): Result<Plaza>;
+  createPlaza(url: string, headers: RequestHeaders): Result<Plaza>;
   /** Implements the option `database`. Absent if the platform has no IndexedDB. */
   openDatabase?(name: string, options: IdentityOptions): Promise<NaraStorage>;
   /** Implements the option `dataDir`. Absent if the platform has no file system. */
@@ -45,6 +48,8 @@ export interface LibraryPlatform {
 export interface NaraStorage {
   readonly identity: Identity;
   readonly device: DeviceStore | undefined;
+  /** Names what is stored, but too damaged to be an entry of `device`. */
+  readonly unreadable?: readonly string[];
   /** Replaces the stored identity. Absent if the identity is not stored. */
   saveIdentity?(identity: Identity): Promise<void>;
   /** Resolves if another nara takes the storage over. Writes fail from then on. */
@@ -57,16 +62,22 @@ export async function createNaraOn<Custom extends Service>(
   options: NaraOptions<Custom>,
 ): Promise<Nara<Custom>> {
   validateNaraOptions(options);
+  const headers = parseHeaders(options.headers);
+  if (options.headers !== undefined && !platform.sendsHeaders)
+    throw new TypeError(
+      'The option "headers" requires Node. A browser sends the cookies of its own login instead.',
+    );
   // On a plain broker, nothing checks this time, so it remains that of the device.
   const time = createServerTime({
     device: systemTime,
     after,
-    fetchServerTime: (signal) => fetchServerTime(String(options.server), signal),
+    fetchServerTime: (signal) => fetchServerTime(String(options.server), headers, signal),
   });
   const clock = createSystemClock(time);
   const crypto = await chooseCrypto(globalThis.crypto.subtle, clock);
   const ports = { clock, crypto, random: createSystemRandom(), log: options.log ?? printProblems };
-  const broker = options.plaza === undefined ? undefined : brokerNetwork(platform, options.plaza);
+  const broker =
+    options.plaza === undefined ? undefined : brokerNetwork(platform, options.plaza, headers);
   const open = (given: Identity | undefined) =>
     openStorage(platform, options, given).catch(throwPersistenceError);
   let storage = await open(parseIdentity(options));
@@ -77,11 +88,13 @@ export async function createNaraOn<Custom extends Service>(
   };
   const createAs = (identity: Identity, isReplacement = false) => {
     validatePersonality(options, identity);
-    const network = broker ?? serverNetwork(platform, options, { ...ports, time }, identity);
+    const network =
+      broker ?? serverNetwork(platform, { ...options, headers }, { ...ports, time }, identity);
     const created = createLibraryNara<Custom>({
       identity,
       isReplacement,
       device: storage.device,
+      unreadable: storage.unreadable,
       takenOver: storage.takenOver,
       host: platform.host,
       nickname: options.nickname,
@@ -132,9 +145,7 @@ export async function createNaraOn<Custom extends Service>(
       acceptNewName ??
       (ownedName !== undefined ||
         (options.soul === undefined && (await isProvisional(userData, identity.name))));
-    const renamed = isAllowed
-      ? withNextSuitableName(identity, ownedName, suitsWish(options))
-      : undefined;
+    const renamed = isAllowed ? renameAsWished(options, identity, ownedName) : undefined;
     if (renamed === undefined) return undefined;
     await storage.saveIdentity?.(renamed).catch(throwPersistenceError);
     const nara = await replaceAs(renamed);
@@ -163,8 +174,12 @@ interface LibraryNetwork
   ownedName?(): string | undefined;
 }
 
-function brokerNetwork(platform: LibraryPlatform, url: string | URL): LibraryNetwork {
-  const plaza = platform.createPlaza(String(url));
+function brokerNetwork(
+  platform: LibraryPlatform,
+  url: string | URL,
+  headers: RequestHeaders,
+): LibraryNetwork {
+  const plaza = platform.createPlaza(String(url), headers);
   if (!plaza.ok) throw new TypeError(`The option "plaza" is invalid: ${plaza.error}.`);
   return {
     plaza: withNewClientIds(plaza.value),
@@ -177,7 +192,7 @@ function brokerNetwork(platform: LibraryPlatform, url: string | URL): LibraryNet
 
 function serverNetwork(
   platform: LibraryPlatform,
-  options: NaraOptions<Service>,
+  options: NaraOptions<Service> & { readonly headers: RequestHeaders },
   {
     clock,
     random,
@@ -196,7 +211,7 @@ function serverNetwork(
     invitedBy: options.invitation && inviterIn(codeIn(options.invitation)),
     manualConnect: true,
     openSocket(url, protocols) {
-      const socket = new platform.WebSocket(url, protocols);
+      const socket = platform.openSocket(url, protocols, options.headers);
       socket.addEventListener("error", (event) => {
         if ("error" in event && event.error instanceof Error) lastSocketError = event.error;
       });
@@ -230,6 +245,7 @@ function serverNetwork(
         stopFollowingTime = followServerTime(time, nara, connection.mesh);
         connection.mesh.reconnectNow();
       },
+      reconnect: connection.mesh.reconnectNow,
       findFailure: (plaza) => findConnectionFailure(plaza, connection.mesh),
       lastSocketError: () => lastSocketError,
       async close() {
@@ -247,13 +263,19 @@ function serverNetwork(
 /** After this time, the nara tries to connect with the device's clock. */
 const serverTimeTimeoutMs = 8000;
 
-const fetchServerTime = (server: string, signal: AbortSignal): Promise<number | undefined> =>
+const fetchServerTime = (
+  server: string,
+  headers: RequestHeaders,
+  signal: AbortSignal,
+): Promise<number | undefined> =>
   fetch(new URL("/healthz", new URL(server).origin), {
     method: "HEAD",
+    headers,
+    // A redirect could lead the headers to another host.
     redirect: "manual",
     signal: AbortSignal.any([signal, AbortSignal.timeout(serverTimeTimeoutMs)]),
   }).then(
-    ({ headers }) => parseDateHeader(headers.get("date")),
+    (response) => parseDateHeader(response.headers.get("date")),
     () => undefined,
   );
 
@@ -264,7 +286,7 @@ function openStorage(
   given: Identity | undefined,
 ): Promise<NaraStorage> {
   const { dataDir, database, device } = options;
-  const mint = () => mintSuitableIdentity(createSystemRandom(), suitsWish(options));
+  const mint = () => mintAsWished(options, createSystemRandom());
   if (dataDir !== undefined) {
     if (openDataDir !== undefined) return openDataDir(dataDir, { given, mint });
     throw new TypeError('The option "dataDir" requires Node. In a browser, use "database".');

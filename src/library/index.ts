@@ -20,7 +20,7 @@ import type { NaraOptions } from "./options.ts";
  * ```
  *
  * @throws `TypeError` if an option is invalid or unknown
- * @throws {@link PersistenceError} if the storage is in use, corrupt or unavailable
+ * @throws {@link PersistenceError} if the storage is in use, corrupt, newer or unavailable
  * @throws `Error` if a service uses a name that is taken
  * @category Nara
  */

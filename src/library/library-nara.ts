@@ -19,6 +19,7 @@ import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/ro
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
 import { preferencesService } from "../app/services/user-data/preferences.ts";
 import { storedNoteService } from "../app/services/user-data/stored-note.ts";
+import { unreadableRecordsService } from "../app/services/user-data/unreadable-records.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import { liveViewsService } from "../app/view/live-views.ts";
 import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
@@ -63,6 +64,7 @@ import {
   withCustomMessage,
   withMessage,
 } from "./errors.ts";
+import { handOver } from "./library-handover.ts";
 import type { NaraView } from "./library-view.ts";
 import {
   englishJokeOf,
@@ -80,6 +82,7 @@ import {
   validateStartOptions,
 } from "./options.ts";
 import { PersistenceError } from "./persistence-error.ts";
+import { withLoginAdvice } from "./request-headers.ts";
 import { createViewSnapshots } from "./view-snapshots.ts";
 
 /**
@@ -130,6 +133,9 @@ export interface NaraControls<View = NaraView> extends EventReader {
   /**
    * Sends pending letters and events for a few seconds, says chau and disconnects. Afterwards, the nara
    * no longer keeps the process alive. Idempotent.
+   *
+   * A nara whose soul is started somewhere else stops by itself, and keeps trying to hand its unsent
+   * letters and changes to the server. `stop` gives that ten more seconds, and logs an error if it fails.
    */
   stop(): Promise<void>;
   /** Calls `stop`, for `await using`. */
@@ -156,8 +162,7 @@ export interface NaraControls<View = NaraView> extends EventReader {
    * Resolves when an event that `emit` has just returned is stored where the next reader finds it: by a
    * resident, or on a network without residents, by any peer. Waits for half a minute at most.
    *
-   * The event then survives this nara, and an orderly restart of a server that persists its residents.
-   * A crash of the server can lose the last minute's events, unless a running nara still holds them.
+   * The event then survives this nara, and even a crash of a server that persists its residents.
    */
   waitForDelivery(event: ServiceEvent): Promise<Result<void, DeliveryError>>;
   /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
@@ -225,6 +230,8 @@ export interface LibraryNaraDeps {
   readonly host?: HostInfo | undefined;
   readonly nickname?: string | undefined;
   readonly device?: DeviceStore | undefined;
+  /** Names what the storage itself has found unreadable. */
+  readonly unreadable?: readonly string[] | undefined;
   /** Resolves if another nara takes `device` over. */
   readonly takenOver?: Promise<void> | undefined;
   readonly services?: readonly Service[] | undefined;
@@ -238,6 +245,8 @@ export interface LibraryTransport {
   /** Runs before `open`. Resolves with a failure if this nara must not start. */
   prepare?(): Promise<ConnectionFailure | undefined>;
   open?(nara: PlazaWatchable): void;
+  /** Skips the backoff of the connection to the server. */
+  reconnect?(): void;
   /** Returns why the connection has failed, or undefined if it has not. */
   findFailure?(plaza: PlazaView): ConnectionFailure | undefined;
   /** Returns the most recent socket error, if the platform exposes it. */
@@ -254,6 +263,7 @@ const libraryServices = [
   preferencesService,
   friendsService,
   backupService,
+  unreadableRecordsService,
   rockPaperScissorsService,
   activityFeedService,
   networkActivityService,
@@ -263,6 +273,9 @@ const libraryServices = [
   eventsService,
 ] as const;
 type LibraryService = (typeof libraryServices)[number];
+
+/** A program's nara approaches nobody on its own, until `setPreferences` allows it. */
+const quietPreferences = { ...defaultPreferences, teasesOthers: false, followsTrends: false };
 
 const defaultTimeoutMs = 30_000;
 /** How long `stop` waits for pending mail, and for new events, which must first find a peer. */
@@ -287,18 +300,56 @@ export function createLibraryNara<Custom extends Service>(
     markClosed();
     return transport.close();
   };
-  const onReplaced = (): void => {
+  let requestStop = (): void => {};
+  const stopRequested = new Promise<void>((resolve) => {
+    requestStop = resolve;
+  });
+  const handOverUnsent = async (): Promise<void> => {
+    markClosed();
+    const { server, device } = deps;
+    if (server === undefined) return;
+    // Wait for the writes that are in progress.
+    await userData.load();
+    const unsent = await handOver(
+      {
+        identity,
+        ports,
+        hpke,
+        server,
+        device,
+        inMemory: device === undefined ? userData : undefined,
+        mayOfferSync: sync.views.sync().state !== "unsupported",
+        connect: () => transport.reconnect?.(),
+      },
+      stopRequested,
+    );
+    if (unsent === undefined) return;
+    const cause =
+      unsent === "quota"
+        ? "the sync quota is exceeded"
+        : "the nara was stopped before the server had them";
+    const effect = userData.isPersistent
+      ? "They are sent when this storage is started again."
+      : "They are lost.";
+    log.error(`Some letters or changes could not be handed over, because ${cause}. ${effect}`);
+  };
+  const yieldSoul = (beforeClose?: () => Promise<void>): void => {
     if (stopping !== undefined) return;
-    stopping = nara.stopWithoutChau().finally(close);
+    stopping = nara.stopWithoutChau().then(beforeClose).finally(close);
     failStart?.({ code: "stopped", reason: "its soul was started somewhere else" });
     log.error("This nara has stopped, because its soul was started somewhere else.");
   };
-  const appPorts = provideAppPorts({ device: deps.device, server: deps.server, onReplaced });
+  const appPorts = provideAppPorts({
+    device: deps.device,
+    unreadable: Promise.resolve(deps.unreadable ?? []),
+    server: deps.server,
+    onReplaced: () => yieldSoul(handOverUnsent),
+  });
   const nara = createNara<LibraryService | Service>({
     identity,
     ports,
     host: deps.host ?? unknownHost,
-    preferences: { ...defaultPreferences, nickname: cleanNickname(deps.nickname ?? "") },
+    preferences: { ...quietPreferences, nickname: cleanNickname(deps.nickname ?? "") },
     services: [appPorts, provide(hpkePort, hpke), ...libraryServices, ...(deps.services ?? [])],
   });
   const { runtime } = nara;
@@ -310,14 +361,16 @@ export function createLibraryNara<Custom extends Service>(
   let starting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
   let failStart: ((failure: ConnectionFailure) => void) | undefined;
-  void deps.takenOver?.then(onReplaced);
+  // The nara that takes the storage over finds everything in it.
+  void deps.takenOver?.then(() => yieldSoul());
 
   const connect = async (timeoutMs: number): Promise<void> => {
     const cleanups: Cancel[] = [];
     await new Promise<void>((resolve, reject) => {
       const fail = ({ code, reason }: ConnectionFailure): void => {
         const cause = transport.lastSocketError?.();
-        const detail = code === "unreachable" && cause?.message ? cause.message : reason;
+        const detail =
+          code === "unreachable" && cause?.message ? withLoginAdvice(cause.message) : reason;
         const message = `Cannot connect to ${address}: ${detail}`;
         reject(new ConnectionError(code, message, cause && { cause }));
       };
@@ -374,6 +427,14 @@ export function createLibraryNara<Custom extends Service>(
       if (failure !== undefined && failure.code !== "unreachable")
         logOnce(`Disconnected from ${address}: ${failure.reason}`);
     };
+    const logUnreadable = (): void => {
+      if (runtime.apiOf(unreadableRecordsService).views.unreadableRecords().length > 0)
+        logOnce(
+          "Some stored records cannot be read. They are kept, and view().unreadableRecords lists them.",
+        );
+    };
+    logUnreadable();
+    userData.unreadable.onChange(logUnreadable);
     ports.mesh.onChange(logFailure);
     if (serverUrl === undefined) nara.watch(({ plaza }) => plaza && logFailure());
     nara.watch(
@@ -391,6 +452,7 @@ export function createLibraryNara<Custom extends Service>(
     await nara.stop().finally(close);
   };
   const stop = (): Promise<void> => {
+    requestStop();
     stopping ??= disconnect();
     return stopping;
   };

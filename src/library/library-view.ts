@@ -58,6 +58,12 @@ export interface NaraView {
   };
   /** The state of the server's encrypted copy of the user data. */
   readonly sync: SyncView;
+  /**
+   * Names the stored records that cannot be read, such as `record preferences/nickname`. The nara
+   * runs without them, and keeps them in its storage until they are deleted. One stays listed until
+   * sync or a backup brings the same or a newer version. A collection is checked when it is first used.
+   */
+  readonly unreadableRecords: readonly string[];
 }
 
 /** Adds an English message to the failure in a part of the view. */

@@ -5,16 +5,18 @@
 
 import { WebSocket } from "ws";
 import { createNodePlaza } from "../adapters/plaza/mqtt-node.ts";
-import { createNaraOn } from "./create-nara.ts";
+import { createNaraOn, type LibraryPlatform } from "./create-nara.ts";
 import { openDataDir } from "./data-dir.ts";
 import type * as portable from "./index.ts";
 
 export * from "./index.ts";
 
-// Use `ws` even if Node has a global WebSocket, because the errors of `ws` name their cause.
-const platform = {
-  WebSocket: WebSocket as unknown as typeof globalThis.WebSocket,
-  createPlaza: (url: string) => createNodePlaza({ url }),
+const platform: LibraryPlatform = {
+  sendsHeaders: true,
+  // Use `ws` even if Node has a global WebSocket, because the errors of `ws` name their cause.
+  openSocket: (url, protocols, headers) =>
+    new WebSocket(url, protocols, { headers }) as unknown as globalThis.WebSocket,
+  createPlaza: (url, headers) => createNodePlaza({ url, headers }),
   openDataDir,
 };
 

@@ -10,7 +10,7 @@ import { validate } from "../nara/base/validate.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
 import { validateCustomTopics } from "../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../nara/runtime/service.ts";
-import { findInvitationCode } from "../shared/addresses.ts";
+import { findInvitationCode } from "../shared/secret-reader.ts";
 
 /**
  * The options of `createNara`. An invalid or unknown option throws a `TypeError`.
@@ -27,6 +27,12 @@ export interface NaraOptions<Custom extends Service = never> {
    * postcards. Neither are there mailboxes, sync or invitation links.
    */
   readonly plaza?: string | URL | undefined;
+  /**
+   * Headers for every HTTP request and WebSocket to `server` or `plaza`, such as the `Cookie` or
+   * `Authorization` that a login proxy demands. They go to no other host, because the nara follows no
+   * redirect. Node only: a browser cannot add headers to a WebSocket, and sends its own cookies.
+   */
+  readonly headers?: Readonly<Record<string, string>> | Headers | undefined;
   /**
    * A folder in which the nara stores its identity, friends and letters, so that they survive a
    * restart. It is created if necessary, and only one nara can use it at a time. It contains the
@@ -53,8 +59,8 @@ export interface NaraOptions<Custom extends Service = never> {
   readonly name?: string | undefined;
   /**
    * Whether a new nara gets a soul whose personality ignores no events, as a monitor or a leaderboard
-   * needs. A personality cannot change, so a given or stored soul that ignores some is a `TypeError`.
-   * Default: false.
+   * needs. By default it does, and a given or stored soul keeps its personality. With `true`, such a
+   * soul is a `TypeError` if it ignores some events. With `false`, a new soul has any personality.
    */
   readonly attentive?: boolean | undefined;
   /**
@@ -117,6 +123,7 @@ const naraSchema = {
     v.custom(isHttpUrl, "must be an http: or https: URL, such as http://127.0.0.1:8080"),
   ),
   plaza: v.optional(v.union([v.string(), v.instance(URL)], "must be the URL of an MQTT broker")),
+  headers: v.optional(v.record(v.string(), v.unknown(), "must be an object")),
   database: optionalText,
   dataDir: optionalText,
   nickname: v.optional(v.string("must be a string")),

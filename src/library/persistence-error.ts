@@ -1,3 +1,4 @@
+import { NewerFormatError } from "../adapters/storage-format.ts";
 import { errorMessage } from "../nara/base/result.ts";
 
 /**
@@ -6,7 +7,8 @@ import { errorMessage } from "../nara/base/result.ts";
  * | code | meaning |
  * |---|---|
  * | `storage-in-use` | Another nara is using the `dataDir` |
- * | `storage-corrupt` | Its content is damaged or incomplete |
+ * | `storage-corrupt` | Its identity or its version is damaged or missing |
+ * | `storage-newer` | A newer version of nara-tab has written it |
  * | `storage-mismatch` | It belongs to another nara than `soul` |
  * | `storage-unavailable` | It cannot be opened, read or written |
  *
@@ -15,6 +17,7 @@ import { errorMessage } from "../nara/base/result.ts";
 export type PersistenceErrorCode =
   | "storage-in-use"
   | "storage-corrupt"
+  | "storage-newer"
   | "storage-mismatch"
   | "storage-unavailable";
 
@@ -36,6 +39,11 @@ export class PersistenceError extends Error {
 /** Rethrows an error of the file system, IndexedDB or a custom device as a `PersistenceError`. */
 export function throwPersistenceError(cause: unknown): never {
   if (cause instanceof PersistenceError) throw cause;
+  if (cause instanceof NewerFormatError)
+    throw new PersistenceError(
+      "storage-newer",
+      `A newer version of nara-tab has written the nara's storage: ${cause.message}. Upgrade nara-tab to open it.`,
+    );
   const message = `Cannot use the nara's storage: ${errorMessage(cause)}`;
   throw new PersistenceError("storage-unavailable", message, { cause });
 }

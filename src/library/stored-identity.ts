@@ -28,8 +28,8 @@ export interface IdentityOptions {
 }
 
 interface LoadOptions extends IdentityOptions {
-  /** A store that no other nara shares. If it has data, an empty slot has lost its identity. */
-  readonly ownData?: DeviceStore;
+  /** Whether a store that no other nara shares has data. If so, an empty slot has lost its identity. */
+  readonly hasOwnData?: () => Promise<boolean>;
 }
 
 const identitySchema = v.object({ soul: v.string(), name: v.string() });
@@ -48,13 +48,17 @@ export const identitySlotIn = (device: DeviceStore, deviceLabel: string): Identi
  */
 export async function loadIdentity(
   { label, read, write }: IdentitySlot,
-  { given, mint = () => mintIdentity(createSystemRandom().bytes(32)), ownData }: LoadOptions = {},
+  {
+    given,
+    mint = () => mintIdentity(createSystemRandom().bytes(32)),
+    hasOwnData,
+  }: LoadOptions = {},
 ) {
   const saveIdentity = ({ name, soulText }: Identity): Promise<void> =>
     write(JSON.stringify({ name, soul: soulText }));
   const json = await read();
   if (json === undefined) {
-    if (given === undefined && ownData !== undefined && [...(await ownData.list(""))].length > 0)
+    if (given === undefined && (await hasOwnData?.()))
       throw new PersistenceError(
         "storage-corrupt",
         `${label} is missing, but its nara's data exists. Restore it from a backup, or pass "soul".`,

@@ -81,6 +81,7 @@ const whileAwake = <Value>(machine: Machine, operation: () => Promise<Value>): P
 
 const attachDevice = (machine: Machine, device: DeviceStore): DeviceStore => ({
   isVolatile: device.isVolatile ?? false,
+  hasUnreadableParts: device.hasUnreadableParts ?? false,
   list: (prefix) => whileAwake(machine, async () => device.list(prefix)),
   write: (entries) => whileAwake(machine, async () => device.write(entries)),
 });

@@ -11,13 +11,12 @@ import { createNodeCrypto } from "../adapters/crypto/server-crypto.ts";
 import { createMemoryDevice } from "../app/testing/memory-device.ts";
 import type { LogLine } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
-import { mintSuitableIdentity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { createMemoryServer } from "../server/testing/memory-server.ts";
 import { createSeededRandom } from "../simulation/seeded-random.ts";
 import { createSimulation } from "../simulation/simulation.ts";
 import type { VirtualClock } from "../simulation/virtual-clock.ts";
-import { suitsWish, validatePersonality } from "./attentive.ts";
+import { mintAsWished, validatePersonality } from "./attentive.ts";
 import { createLibraryNara, type Nara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 import { createReplaceableNara } from "./replaceable-nara.ts";
@@ -136,7 +135,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
     // Unlike the name, the node id is unique even if two naras have the same soul.
     const node = `${seed} ${created}`;
     const random = createSeededRandom(node);
-    const identity = parseIdentity(options) ?? mintSuitableIdentity(random, suitsWish(options));
+    const identity = parseIdentity(options) ?? mintAsWished(options, random);
     validatePersonality(options, identity);
     const { name } = identity;
     const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);

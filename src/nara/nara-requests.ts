@@ -17,6 +17,7 @@ import { gossipService } from "./services/gossip/gossip.ts";
 import { historyService } from "./services/history/history.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";
 import { presenceService } from "./services/presence/presence.ts";
+import type { EventStorage } from "./sync/dump.ts";
 import { listAcquaintances } from "./trust/acquaintances.ts";
 import type { WebApi } from "./web-api/web-api.ts";
 
@@ -62,6 +63,7 @@ export function createNaraRequests(
   });
 
   let restorations = 0;
+  let eventStorage: EventStorage | undefined;
 
   const meshRouter = createMeshRouter({
     ...ports,
@@ -78,6 +80,7 @@ export function createNaraRequests(
     meshIp: mesh.announcedAddress,
     hasSaidChau: presence.hasLeft,
     isRestoring: () => restorations > 0,
+    eventStorage: () => eventStorage,
     coordinates: coordinates.place,
     neighbour(name) {
       const neighbour = presence.neighbour(name);
@@ -121,6 +124,9 @@ export function createNaraRequests(
       return restoration.finally(() => {
         restorations -= 1;
       });
+    },
+    useEventStorage(storage: EventStorage): void {
+      eventStorage = storage;
     },
     /** Returns the web API, or undefined while it is disabled. */
     webApi: () => webApi,

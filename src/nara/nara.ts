@@ -31,7 +31,7 @@ import type { TraceEntry } from "./runtime/trace.ts";
 import { createViewFeed, type ViewDelta } from "./runtime/view-feed.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { listServices, type ProtocolService } from "./services/service-list.ts";
-import type { EventArchive } from "./sync/dump.ts";
+import type { EventArchive, EventStorage } from "./sync/dump.ts";
 import type { WebApi } from "./web-api/web-api.ts";
 
 export type { WebApiFactory } from "./nara-requests.ts";
@@ -73,6 +73,8 @@ export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
    * zines.
    */
   setTransport(choice: TransportChoice): void;
+  /** From now on, the nara confirms an event to a peer only after `storage` has written it. */
+  useEventStorage(storage: EventStorage): void;
   /** Enables the web API at the nara's mesh address. Pass undefined to disable it. */
   setWebApi(create: WebApiFactory | undefined): void;
   /**
@@ -207,5 +209,6 @@ function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<
     restoreEvents: (events) =>
       runtime.ingestion.ingest(events, { path: "import", from: identity.name }),
     whileRestoring: requests.whileRestoring,
+    useEventStorage: requests.useEventStorage,
   };
 }

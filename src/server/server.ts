@@ -135,7 +135,7 @@ async function startComponents(
   const bootstrapPeers = identities.map((identity) => bootstrapPeerOf(context.crypto, identity));
 
   // Access control and rate limits.
-  const blocklist = await openBlocklist({ store, bus, log }, options);
+  const blocklist = unwrapOrThrow(await openBlocklist({ ...context, store, bus }, options));
   atStop(blocklist.stop);
   const trustedProxies = options.trustProxy;
   const clientIps = createClientIps({ ...context, blocklist, trustedProxies });
@@ -316,9 +316,8 @@ async function startComponents(
   const guarded = { villages, memory: options.memoryMode, residents: residents.running };
   atStop(watchHeap(createHeapGuard({ ...context, ...guarded })));
 
-  const tcpAddresses = tcpPort
-    ? [`mqtt://${hostAndPort(options.lanAddresses[0] ?? host, tcpPort)}`]
-    : [];
+  const tcpHost = (options.isPlazaTcpRequired && options.lanAddresses[0]) || options.plazaTcpHost;
+  const tcpAddresses = tcpPort ? [`mqtt://${hostAndPort(tcpHost, tcpPort)}`] : [];
   return {
     ...addressesOf(options, port, uplink?.addresses ?? tcpAddresses),
     residents: identities.map(({ name }) => name),
@@ -333,7 +332,7 @@ async function startComponents(
  */
 async function openMqttPort(
   server: Server,
-  { host, plazaTcp: port, isPlazaTcpRequired }: Options,
+  { plazaTcpHost: host, plazaTcp: port, isPlazaTcpRequired }: Options,
   log: Log,
 ): Promise<Result<number | undefined>> {
   if (port === undefined) return ok(undefined);

@@ -1,14 +1,6 @@
 import { readFileSync } from "node:fs";
-import { describe, expect, test } from "vitest";
-import { parseCode } from "../app/services/friends/invitation.ts";
-import {
-  addresses,
-  addressOf,
-  findInvitationCode,
-  type ViewName,
-  viewAt,
-  withDecodedHash,
-} from "./addresses.ts";
+import { expect, test } from "vitest";
+import { addresses, addressOf, type ViewName, viewAt, withDecodedHash } from "./addresses.ts";
 
 test("every view's address resolves back to that view", () => {
   for (const name of Object.keys(addresses) as ViewName[]) {
@@ -39,50 +31,11 @@ test("the shortcuts and the share target of the installed app lead to views", ()
   expect(views).toEqual(["post", "me", "post"]);
 });
 
-const secret = "0123456789abcdef0123456789abcdef";
-const name = "salty-donut-996";
-const key = `${"A".repeat(43)}=`;
-const fields = [secret, 1, key, name, "Zoë ]?>", "id", "#AA0000", "#00BB00", 1, 2, 3];
-const codes = {
-  short: `${name}.${BigInt(`0x${secret}`).toString(36).padStart(25, "0")}`,
-  full: Buffer.from(JSON.stringify(fields)).toString("base64url"),
-};
-
-const wrap = (link: string, lineBreak: string): string => link.replace(/.{30}/g, `$&${lineBreak}`);
-
-const changes: Record<string, (link: string) => string> = {
-  "no change": (link) => link,
-  "wrapped lines": (link) => wrap(link, "\r\n  "),
-  "encoded line breaks": (link) => wrap(link, "%0D%0A%20"),
-  "invisible break points": (link) => wrap(link, "\u200b%C2%AD"),
-  "quoted-printable": (link) => `${wrap(link, "=\r\n")}=20\r\nBye`,
-  "quote marks": (link) => `> > ${wrap(link, "\n> > ")}`,
-  punctuation: (link) => `(<${link}>).`,
-  "a message around it": (link) => `Please accept #friends 100%! ${link} see you #soon`,
-  Markdown: (link) => `_**${link.replace(/[-_.]/g, "\\$&")}**_`,
-  "tracking parameters": (link) => `${link.replace("#", "?fbclid=a1#")}?utm_source=mail`,
-  "an encoded hash": (link) => link.replace("#", "%23"),
-  "a redirect service": (link) => `https://safe.example/?url=${encodeURIComponent(link)}&data=1`,
-  "a static host": (link) => link.replace("/accept", "/app/#/accept"),
-  "the loss of the address": (link) => link.slice(link.indexOf("#") + 1),
-};
-
-describe.each(Object.entries(codes))("a link with a %s code", (_, code) => {
-  const link = `https://nara.example/accept#${code}`;
-  const read = (text: string) => parseCode(findInvitationCode(text) ?? "");
-
-  test.each(Object.entries(changes))("survives %s", (_, change) => {
-    expect(read(change(link))).toEqual({ name, secret });
-  });
-
-  test("is rejected if its end is missing", () => {
-    expect(read(link.slice(0, -2))).toBeUndefined();
-  });
-});
-
-test("an address with an encoded hash opens the invitation", () => {
-  expect(viewAt(`/accept%23${codes.short}`)).toEqual({ name: "accept" });
-  expect(withDecodedHash("https://nara.example/accept%2523a.b")).toBe(
-    "https://nara.example/accept#a.b",
-  );
-});
+test.each(["accept", "signIn", "keep"] as const)(
+  "a link to %s may have an encoded hash",
+  (name) => {
+    expect(viewAt(`${addressOf(name)}%23a.b`)).toEqual({ name });
+    const link = `https://nara.example${addressOf(name)}`;
+    expect(withDecodedHash(`${link}%2523a.b`)).toBe(`${link}#a.b`);
+  },
+);

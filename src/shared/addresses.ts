@@ -58,12 +58,12 @@ export const addressOf = (name: ViewName, subject = ""): string =>
 
 /** Returns the view whose route matches the path, or undefined if there is none. */
 export const viewAt = (path: string): View | undefined => {
-  // Some messengers percent-encode the `#` of an invitation link. Accept such a path. The page
-  // restores the `#` when it loads.
-  if (withDecodedHash(path) !== path) return { name: "accept" };
+  // Some messengers percent-encode the `#` of a link. Accept such a path. The page restores the `#`
+  // when it loads.
+  const [route = ""] = withDecodedHash(path).split("#");
   for (const name of Object.keys(addresses) as ViewName[]) {
     const pattern = new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`);
-    const match = pattern.exec(path);
+    const match = pattern.exec(route);
     if (match !== null) return { name, subject: match[1] && decodeSubject(match[1]) };
   }
   return undefined;
@@ -93,37 +93,7 @@ interface PageUrl {
 export const portOf = ({ protocol, port }: PageUrl): string =>
   port || (protocol === "https:" ? "443" : "80");
 
-/** Matches a `#` after `/accept` that has been percent-encoded one or more times. */
-const encodedHash = /(?<=\/accept)%(25)*23/;
-
-/** Longer than any invitation code, so truncation only removes text that follows the code. */
-const maxCodeLength = 2000;
+/** Matches the `#` of a link with a secret, if it has been percent-encoded one or more times. */
+const encodedHash = /(?<=\/(?:accept|sign-in|keep))%(25)*23/;
 
 export const withDecodedHash = (address: string): string => address.replace(encodedHash, "#");
-
-/**
- * Extracts an invitation code from text, undoing the ways in which messengers and email clients
- * mangle links.
- *
- * @param text a link, its fragment, a bare code, or a whole message that contains the link
- * @returns the code, or undefined if there is none. Whitespace is removed, so words that followed
- *   the link may be appended to the code.
- */
-export function findInvitationCode(text: string): string | undefined {
-  const joined = percentDecode(percentDecode(text))
-    // Quoted-printable encodes a trailing space as `=20`, and marks a soft line break with `=`.
-    .replace(/=20(?=\s)/g, "")
-    .replace(/[\s\p{Cf}=>|*\\]/gu, "")
-    .replace(/\p{Pd}/gu, "-");
-  const match = /\/accept(?:\?[^#]*)?#([\w.-]+)/.exec(joined) ?? /^#?([\w.-]+)/.exec(joined);
-  return match?.[1]?.slice(0, maxCodeLength);
-}
-
-/**
- * Decodes percent-encoded ASCII without ever throwing. Other encoded bytes are dropped, because
- * invitation codes are ASCII.
- */
-const percentDecode = (text: string): string =>
-  text
-    .replace(/%[89a-f][0-9a-f]/gi, "")
-    .replace(/%[0-7][0-9a-f]/gi, (encoded) => decodeURIComponent(encoded));

@@ -17,6 +17,16 @@ export const gzipLimits = {
   responseBytes: 1024 * 1024,
 } as const;
 
+/** Events are mostly ids and signatures, and shrink less than this. */
+const freeExpansion = 8;
+
+/**
+ * Returns by how much a request expands beyond the usual ratio. The relay charges these bytes to
+ * the sender's rate limit, because a slow link would not otherwise limit what it sends to peers.
+ */
+export const excessBytes = (gzipped: Uint8Array, plain: Uint8Array): number =>
+  Math.max(0, plain.length - freeExpansion * gzipped.length);
+
 type Field = HeadFields[number];
 interface Head {
   readonly fields: HeadFields;

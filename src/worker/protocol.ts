@@ -42,6 +42,9 @@ const defaultTimeoutMs = 20_000;
 const timeoutsMs: { readonly [Name in CommandName]?: number } = {
   exportEvents: 600_000,
   importEvents: 600_000,
+  exportBackup: 600_000,
+  readBackup: 600_000,
+  inspectSoul: 600_000,
   importSoul: 600_000,
   // Covers two consecutive requests: the erasure, and the deletion of the recovery cookie.
   erase: 90_000,

@@ -90,13 +90,13 @@ test("the other fields of a stash message have a length limit", async () => {
   expect(await mock.runtime.receiveFromPeer(text)).toMatchObject({ reason: "too_long" });
 });
 
-test("a store with five slots accepts only five of ten thousand owners", () => {
+test("a store with five slots accepts only five of ten thousand owners", async () => {
   const noteStore = createNoteStore(() => 5);
   const payload = { owner: "", nonce: new Uint8Array(24), ciphertext: utf8("sealed"), ts: 1 };
   let rejected = 0;
   for (let index = 0; index < 10_000; index++) {
     const id = `owner-${index}`;
-    const result = noteStore.store({ name: id, id }, { ...payload, owner_id: id }, 1);
+    const result = await noteStore.store({ name: id, id }, { ...payload, owner_id: id }, 1);
     if (!result.ok && result.error.reason === "stash_full") rejected += 1;
   }
   expect([noteStore.count, rejected]).toEqual([5, 9_995]);
@@ -112,7 +112,7 @@ test("a full store evicts the most recently added owner of the lowest tier, but 
   /** Tries to store a stash for `name`, and returns the owners that have a slot afterwards. */
   const store = (name: string): string[] => {
     const payload = { owner: "", nonce: new Uint8Array(24), ciphertext: utf8("sealed"), ts: 1 };
-    noteStore.store({ name, id: name }, { ...payload, owner_id: name }, 1);
+    void noteStore.store({ name, id: name }, { ...payload, owner_id: name }, 1);
     return [...names.add(name)].filter((owner) => noteStore.of(owner) !== undefined);
   };
   for (const name of ["new-1", "new-2", "stayed-1", "new-1"]) store(name);

@@ -1,7 +1,8 @@
 /** Tests NATS as operators deploy it: with credentials, TLS and account limits. */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { nkeys } from "@nats-io/transport-node";
+import { connect, nkeys } from "@nats-io/transport-node";
 import { expect, onTestFinished, test } from "vitest";
 import { createContext } from "../../src/server/base/context.ts";
 import { openCluster } from "../../src/server/cluster/cluster.ts";
@@ -36,7 +37,8 @@ async function open(line: string) {
   const cluster = await openCluster(context, parsed.value.options);
   if (!cluster.ok) throw new Error(cluster.error);
   onTestFinished(cluster.value.close);
-  return { ...cluster.value, logged };
+  const loggedAtStart = logged.splice(0);
+  return { ...cluster.value, logged, loggedAtStart };
 }
 
 async function expectToWork(line: string): Promise<void> {
@@ -88,6 +90,17 @@ function createOperator(limits: object) {
     ),
   };
 }
+
+test("a start warns of NATS 2.9, which cannot flush each write, and of no later version", async () => {
+  const node = await startNatsServer();
+  onTestFinished(node.stop);
+  const nats = await connect({ servers: node.url });
+  onTestFinished(() => nats.close());
+  const warnings = nats.info?.version.startsWith("2.9.")
+    ? [expect.stringContaining("power cut")]
+    : [];
+  expect((await open(node.url)).loggedAtStart).toEqual(warnings);
+});
 
 test("a password with special characters works in the URL and as an option, and is never logged", async () => {
   const url = await startNats(`authorization { user: al, password: "${password}" }`);

@@ -155,7 +155,7 @@ test("a server with a much lower capacity deletes no entry", async () => {
   await Promise.all(Array.from({ length: 2500 }, (_, index) => large.put(`${index}`, hello)));
   const small = (await join(url)).store.table({ ...letters, maxEntries: 1 });
   expect(await small.put("new", hello)).toBe("full");
-  expect(await small.usage()).toEqual({ entries: 2500, ratio: 1 });
+  expect(await small.usage()).toEqual({ entries: 2500, ratio: 1, bytes: expect.any(Number) });
 });
 
 test.for(["SIGKILL", "SIGSTOP"] as const)(

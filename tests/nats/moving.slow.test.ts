@@ -1,6 +1,7 @@
 /**
  * Tests migrating a server from its data folder to a cluster and back, with `export` and `import`.
  */
+
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
@@ -11,8 +12,9 @@ import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { admin, adminError } from "../server/support/admin.ts";
-import { foldersForFile, residentsOf, startupErrorOf } from "../server/support/fixtures.ts";
+import { foldersForFile, residentsOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
+import { runServer } from "../server/support/server.ts";
 import { entriesIn } from "../support/stored-entries.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
@@ -79,7 +81,8 @@ test("users in two villages lose no data in a migration to a cluster and back, a
       letters.push(`letter ${letters.length}`);
       await unwrap(writer.writeLetter(keyOf(reader), letters.at(-1) ?? ""));
     };
-    const countMail = async () => Number(/^mail +(\d+)/m.exec(await admin("status", ...data))?.[1]);
+    const countMail = async () =>
+      Number(/^mail +(\d+)/m.exec(await admin("status", "--verbose", ...data))?.[1]);
     await write();
     await eventually(async () => expect(await lettersOf(reader, writer)).toEqual(letters));
     await unwrap(reader.syncNow());
@@ -116,7 +119,9 @@ test("users in two villages lose no data in a migration to a cluster and back, a
   await admin("import", file, ...inNats);
   const cluster = await Promise.all([startWith(inNats), startWith(inNats)]);
   const { writer, reader } = await expectNothingLost(cluster);
-  expect(await admin("status", ...inNats)).toMatch(/^servers +2 running/m);
+  const status = await admin("status", ...inNats);
+  expect(status).toMatch(/^servers +2 running.*\nusers +2 with/m);
+  expect(status).toMatch(/^blocks +1 name, .*\ndisk +[1-9][\d.]+ [kM]B used by each replica$/m);
   expect(await adminError("import", file, "--replace", ...inNats)).toContain("Stop it first");
 
   await writeAndLeave(writer, reader, inNats);
@@ -129,12 +134,12 @@ test("users in two villages lose no data in a migration to a cluster and back, a
   expect(await vapidKeysIn(last)).toEqual(await vapidKeysIn(first));
   await single.stop();
 
-  // Importing the same file restores the cluster, and undoes later changes.
+  // Importing the same file restores the cluster. It brings back a lifted block, and lifts none.
   await admin("unblock", "eve", ...inNats);
   await admin("block", "bob-later", ...inNats);
   expect(await adminError("import", file, ...inNats)).toContain("not empty");
   await admin("import", file, "--replace", ...inNats);
-  expect(await admin("block", ...inNats)).not.toContain("bob-later");
+  expect(await admin("block", ...inNats)).toMatch(/^(?=.* eve$)(?=.* bob-later$)/ms);
   const restored = await startWith(inNats);
   await expectNothingLost([restored, restored]);
 }, 300_000);
@@ -150,7 +155,11 @@ test("the server and the commands reject data of a newer format in NATS, and lea
   const maxEntries = tables.pushKeys.maxEntries + 1;
   const larger = store.table({ ...tables.pushKeys, maxEntries });
   for (let key = 0; key < maxEntries; key += 1) await larger.put(`${key}`, Uint8Array.of(1));
-  expect(await startupErrorOf(`--nats ${node.url}`)).toContain("written by a newer version");
+  // With NATS 2.9, a warning precedes the error.
+  expect(await runServer(["--nats", node.url])).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^nara-tab: .*written by a newer version.*\n$/m),
+  });
   expect(await adminError("status", "--nats", node.url)).toContain("written by a newer version");
   expect(await larger.list("")).toHaveLength(maxEntries);
 });

@@ -1,4 +1,5 @@
 /** Starts real NATS nodes with JetStream on free ports of 127.0.0.1, for tests. */
+import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
@@ -21,6 +22,8 @@ export interface NatsCluster {
   stop(): Promise<void>;
 }
 
+const deployedConfig = join(import.meta.dirname, "../../deploy/nats.conf");
+
 export async function startNatsServer(
   options: readonly string[] = [],
   hasJetStream = true,
@@ -34,7 +37,11 @@ export async function startNatsServer(
   const { first: port } = await freeRange();
   const folder = mkdtempSync(join(tmpdir(), "nara-nats-"));
   const jetStream = hasJetStream ? ["--jetstream", "--store_dir", folder] : [];
-  const all = ["-a", "127.0.0.1", "-p", String(port), ...jetStream, ...options];
+  // Debian 12 has NATS 2.9, which rejects the deployment's settings.
+  const isCurrent = !execFileSync(command, ["--version"], { encoding: "utf8" }).includes("v2.9.");
+  const settings =
+    hasJetStream && isCurrent && !options.includes("--config") ? ["--config", deployedConfig] : [];
+  const all = ["-a", "127.0.0.1", "-p", String(port), ...settings, ...jetStream, ...options];
   const start = () => startProgram(command, all, /Server is ready/);
   let program = await start();
   let isKilled = false;

@@ -6,8 +6,14 @@ import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
-import { collection, type DataRecord } from "../../src/app/user-data/records.ts";
-import { createUserData } from "../../src/app/user-data/user-data.ts";
+import {
+  collection,
+  createRecord,
+  type DataRecord,
+  recordSchema,
+} from "../../src/app/user-data/records.ts";
+import { createUserData, devicePrefixOf } from "../../src/app/user-data/user-data.ts";
+import { parseJsonAs } from "../../src/nara/base/schemas.ts";
 
 const numbers = collection("numbers", v.number());
 
@@ -74,4 +80,70 @@ test("a change wins over every record that its device has seen, regardless of th
       await phone.data.merge(await laptop.apply([last]));
       expect(phone.data.get(numbers, last.id)).toBe(last.value);
     }),
+  ));
+
+/** Each way to be unreadable, and whether it leaves the version legible. */
+const damages: [(record: DataRecord, mark: number) => unknown, boolean][] = [
+  [(_, mark) => `{"cut ${mark}`, false],
+  [(_, mark) => ({ mark }), false],
+  [(_, mark) => BigInt(mark), false],
+  [(_, mark) => JSON.stringify({ mark }), false],
+  [(record, mark) => `${JSON.stringify(record)} ${mark}`, true],
+  [(record, mark) => ({ ...record, mark }), true],
+  [(record, mark) => JSON.stringify({ ...record, value: `damaged ${mark}` }), true],
+  [({ key }, mark) => JSON.stringify(createRecord(key, `text ${mark}`, 1)), true],
+];
+
+test("an unreadable record is kept until it is deleted, and reported until a merge makes up for it", () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.array(fc.tuple(edit, fc.constantFrom(...damages), edits, edits)),
+      async (rounds) => {
+        const device = createMemoryDevice();
+        let planted: { key: string; stored: unknown; version?: string; isMissing: boolean }[] = [];
+        for (const [mark, [{ id }, [damage, isLegible], own, others]] of rounds.entries()) {
+          const key = `numbers/${id}`;
+          const entryKey = `${devicePrefixOf("key")}record ${key}`;
+          const current = new Map(await device.list(entryKey)).get(entryKey);
+          if (!planted.some(({ stored }) => stored === current)) {
+            const record = createRecord(key, 0, 1);
+            const stored = damage(record, mark);
+            const { version = record.version } = parseJsonAs(recordSchema, String(stored)) ?? {};
+            planted.push({ key, stored, isMissing: true, ...(isLegible && { version }) });
+            await device.write([[entryKey, stored as string]]);
+          }
+          const { data, apply } = createReplica(device);
+          data.watch(numbers, () => {});
+          await data.load();
+          const stopWatching = data.onChange((merged) => {
+            for (const { key, version, value } of merged) {
+              const isCovered = (bad: (typeof planted)[0]) =>
+                bad.key === key && version >= (bad.version ?? "");
+              for (const bad of planted.filter(isCovered))
+                bad.isMissing &&= bad.version === undefined;
+              if (value === null) planted = planted.filter((bad) => !isCovered(bad));
+            }
+          });
+          await data.merge(await createReplica().apply(others));
+          stopWatching();
+          await apply(own);
+          planted = planted.filter(
+            ({ key }) =>
+              !own.some(({ id, value }) => key === `numbers/${id}` && value === undefined),
+          );
+          const isReadable = (json: unknown) => {
+            const record = parseJsonAs(recordSchema, String(json));
+            return record !== undefined && typeof record.value !== "string";
+          };
+          const kept = [...new Map(await device.list("")).values()].filter(
+            (json) => !isReadable(json),
+          );
+          expect(new Set(kept)).toEqual(new Set(planted.map(({ stored }) => stored)));
+          expect(data.unreadable.names()).toHaveLength(
+            planted.filter(({ isMissing }) => isMissing).length,
+          );
+        }
+      },
+    ),
+    { seed: 1 },
   ));

@@ -138,6 +138,7 @@ export function createServer(options: ServerOptions = {}) {
       await disconnect();
     },
     async crash() {
+      residentState?.abandon();
       await disconnect();
       await stopResidents();
     },

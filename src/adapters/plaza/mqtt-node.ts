@@ -4,7 +4,7 @@ import { connect as connectTcp, isIP } from "node:net";
 import { Duplex } from "node:stream";
 import { connect as connectTls } from "node:tls";
 import type { Plaza, PlazaError } from "../../nara/base/ports.ts";
-import { ok, type Result } from "../../nara/base/result.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { requireMqttClient, webSockets } from "../commonjs.ts";
 import {
   type BrokerConnection,
@@ -21,6 +21,8 @@ export interface NodePlazaOptions {
   /** `user` and `password` override the credentials in the URL. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
+  /** Additional headers for the handshake of a WebSocket. */
+  readonly headers?: Readonly<Record<string, string>>;
   /** Set to false to disable TLS certificate verification. */
   readonly rejectUnauthorized?: boolean;
 }
@@ -31,6 +33,10 @@ export function createNodePlaza(settings: NodePlazaOptions): Result<Plaza> {
   if (!parsed.ok) return parsed;
   const url = parsed.value;
   const insecure = settings.rejectUnauthorized === false;
+  const { headers = {} } = settings;
+  const isWebSocket = url.scheme === "ws" || url.scheme === "wss";
+  if (!isWebSocket && Object.keys(headers).length > 0)
+    return err("headers need an address that begins with ws:// or wss://");
   return ok(
     createMqttPlaza({
       address: url.address,
@@ -39,9 +45,7 @@ export function createNodePlaza(settings: NodePlazaOptions): Result<Plaza> {
       clientClass: requireMqttClient(),
       openConnection: () =>
         withPacketSplitter(
-          url.scheme === "ws" || url.scheme === "wss"
-            ? openWebSocket(url, insecure)
-            : openSocket(url, insecure),
+          isWebSocket ? openWebSocket(url, insecure, headers) : openSocket(url, insecure),
         ),
     }),
   );
@@ -118,9 +122,14 @@ function openSocket(url: PlazaUrl, insecure: boolean): NodeConnection {
   };
 }
 
-function openWebSocket(url: PlazaUrl, insecure: boolean): NodeConnection {
+function openWebSocket(
+  url: PlazaUrl,
+  insecure: boolean,
+  headers: Readonly<Record<string, string>>,
+): NodeConnection {
   const socket = new webSockets.WebSocket(url.address + url.query, ["mqtt"], {
     rejectUnauthorized: !insecure,
+    headers,
     handshakeTimeout: openTimeoutMs,
     ...messageLimits(maxMessageBytes),
   });

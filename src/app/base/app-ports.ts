@@ -16,6 +16,8 @@ import { noServer, type ServerApi } from "./server-api.ts";
 export interface DeviceStore {
   /** True for an in-memory fallback, which does not count as a copy of the user's data. */
   readonly isVolatile?: boolean;
+  /** True if `list` may lack entries, because a part of the storage cannot be read. */
+  readonly hasUnreadableParts?: boolean;
   /** Returns all entries whose key starts with `prefix`, in any order. Rejects if the read fails. */
   list(prefix: string): Promise<Iterable<readonly [key: string, value: string]>>;
   /** Writes all entries atomically; `undefined` deletes a key. Rejects if they were not persisted. */
@@ -33,6 +35,8 @@ export interface KeyValueStore {
 export interface AppPorts {
   /** Persists the user's data on this device. Undefined keeps the data in memory. */
   readonly device: DeviceStore | undefined;
+  /** Names what the host has found unreadable in its storage, outside the entries of `device`. */
+  readonly unreadable: Promise<readonly string[]>;
   /** Mail, device sync and lookups on the nara's own server. Default: `noServer`. */
   readonly server: ServerApi;
   /**
@@ -60,8 +64,9 @@ export const hpkePort = hostPort<Hpke>("hpke");
 /** Returns the service that a host must pass to `createNara` along with any service of the app. */
 export const provideAppPorts = ({
   device,
+  unreadable = Promise.resolve([]),
   server = noServer,
   hidesStrangers = () => false,
   onReplaced,
 }: AppPortsOptions): Service<AppPorts> =>
-  provide(appPorts, { device, server, hidesStrangers, onReplaced });
+  provide(appPorts, { device, unreadable, server, hidesStrangers, onReplaced });

@@ -15,7 +15,7 @@
 import * as v from "valibot";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import type { Result } from "../../nara/base/result.ts";
-import { keySchema } from "../../nara/base/schemas.ts";
+import { keySchema, wholeNumber } from "../../nara/base/schemas.ts";
 import { quietHoursSchema, signedMailSchema, timeSchema, tokenSchema } from "./schemas.ts";
 
 export const apiLimits = {
@@ -88,6 +88,7 @@ export const sendResults = ["sent", "full", "no-mailbox", "rejected", "erased"] 
 export type SendResult = (typeof sendResults)[number];
 
 const pushEndpoint = text(2048);
+/** Only `subscription` is essential, so an invalid value elsewhere is replaced with a default. */
 export const pushDeviceSchema = v.object({
   /** From `PushSubscription.toJSON` (Push API §8). */
   subscription: v.object({
@@ -95,8 +96,10 @@ export const pushDeviceSchema = v.object({
     keys: v.object({ p256dh: text(100), auth: text(100) }),
   }),
   /** IANA time zone, such as "Europe/Madrid", in which the quiet hours apply. */
-  timeZone: text(64),
-  language: text(35),
+  timeZone: v.fallback(text(64), ""),
+  /** Minutes east of UTC, for a zone that the server does not know, such as "Etc/Unknown". */
+  utcOffsetMin: v.optional(v.fallback(wholeNumber(-1440, 1440), 0)),
+  language: v.fallback(text(35), ""),
 });
 export type PushDevice = v.InferOutput<typeof pushDeviceSchema>;
 
@@ -241,7 +244,10 @@ export const apiMethods = {
      * `serverKey` is the VAPID public key. `error` is set if the subscription in `subscribe` will
      * get no notifications.
      */
-    result: v.object({ serverKey: v.string(), error: v.optional(v.picklist(["gone", "quota"])) }),
+    result: v.object({
+      serverKey: v.string(),
+      error: v.optional(v.picklist(["gone", "quota", "unusable"])),
+    }),
   },
 
   /**

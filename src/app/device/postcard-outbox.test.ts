@@ -4,6 +4,7 @@ import { err, ok } from "../../nara/base/result.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryValues } from "../../worker/testing/memory-values.ts";
 import { createIdleNara } from "../testing/idle-nara.ts";
+import { createUserData } from "../user-data/user-data.ts";
 import { outboxService } from "./postcard-outbox.ts";
 
 /** Starts the outbox on a fake nara, whose connectivity and postcard outcomes the test controls. */
@@ -35,7 +36,9 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     viewChanged() {},
   };
   const service = outboxService(values, async () => world.isConnected);
-  const { start, stop, views, commands } = service.setup(nara as never, { postcards } as never);
+  const userData = createUserData({ device: undefined, publicKey: id, clock, warn() {} });
+  const needs = { postcards, userData, sync: {} };
+  const { start, stop, views, commands } = service.setup(nara as never, needs as never);
   start();
   const outbox = { stop, send: commands.queuePostcard.run, postcards: views.outbox };
   return { outbox, sent, world, clock, values, notify: changes.notify };

@@ -20,19 +20,9 @@ import { builtInService } from "../../nara/runtime/service.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
 import { type PostcardError, postcardsService } from "../../nara/services/postcards/postcards.ts";
 import type { KeyValueStore } from "../base/app-ports.ts";
-
-const outboxKey = "unsent postcards";
-const storedOutbox = v.object({
-  /** The id of the nara that queued the postcards. */
-  naraId: v.string(),
-  /** The texts of the postcards that are waiting to be sent. */
-  messages: v.array(v.string()),
-  /**
-   * The texts of the postcards that were sent or have failed. After a restart, all of them count as
-   * failed, because their return can no longer be tracked.
-   */
-  left: v.array(v.string()),
-});
+import { deviceSyncService } from "../services/user-data/device-sync.ts";
+import { userDataService } from "../user-data/user-data.ts";
+import { openHandedOverPostcards, outboxKey, storedOutbox } from "./stored-postcards.ts";
 
 export interface QueuedPostcard {
   /** The postcard's text, which is also its unique key in the outbox. */
@@ -62,15 +52,30 @@ const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
 export const outboxService = (values: KeyValueStore, canReachPeers: () => Promise<boolean>) =>
   builtInService({
     name: "outbox",
-    needs: { postcards: postcardsService },
-    setup(nara, { postcards }) {
+    needs: { postcards: postcardsService, userData: userDataService, sync: deviceSyncService },
+    setup(nara, { postcards, userData, sync }) {
       const { clock, settings } = nara;
+      const handedOver = openHandedOverPostcards(userData, sync);
       let queue: readonly QueuedPostcard[] = [];
       let isSending = false;
       let isStopped = false;
       let plazaOpenedAtMs = 0;
 
-      const firstWaiting = () => queue.find(({ state }) => state === "waiting");
+      const isQueued = (message: string) => queue.some((card) => card.message === message);
+      const isHandedOver = (message: string) => handedOver.list().includes(message);
+      /** Returns the postcards of this device, followed by those that have been handed over. */
+      const listAll = (): readonly QueuedPostcard[] => [
+        ...queue,
+        ...handedOver
+          .list()
+          .filter((message) => !isQueued(message))
+          .map((message) => ({ message, state: "waiting" }) as const),
+      ];
+      const firstSendable = () =>
+        listAll().find(
+          ({ message, state }) =>
+            state === "waiting" && (!isHandedOver(message) || handedOver.isCurrent()),
+        );
       const without = (message: string) => queue.filter((card) => card.message !== message);
       const isIntroduced = (): boolean =>
         !nara.plaza.isOpen() || clock.monotonicMs() - plazaOpenedAtMs >= introductionMs;
@@ -130,26 +135,37 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         return isLast ? "done" : "retry";
       };
 
+      const attempt = async (message: string, retries: number): Promise<"retry" | "done"> => {
+        const travelling = { message, state: "travelling" } as const;
+        if (isQueued(message)) update(travelling);
+        else store([...queue, travelling]);
+        if (isHandedOver(message) && !(await handedOver.take(message))) {
+          update({ message, state: "failed" });
+          return "done";
+        }
+        const sent = settings.preferences.readOnly
+          ? err({ code: "read-only" })
+          : await postcards.send(message);
+        return recordAttempt(message, sent, retries);
+      };
+
       /** Sends the waiting postcards sequentially until none is left. */
       const sendWaiting = async (): Promise<void> => {
         if (isSending) return;
         isSending = true;
         let retries = 0;
-        while (firstWaiting() !== undefined) {
+        while (listAll().some(({ state }) => state === "waiting")) {
           const canSend = isIntroduced() && postcards.hasCarrier() && (await canReachPeers());
           if (isStopped) return;
-          const message = firstWaiting()?.message;
+          const message = firstSendable()?.message;
           if (!canSend || message === undefined) {
             retries = 0;
             await sleep(nara, offlineDelayMs);
             continue;
           }
-          update({ message, state: "travelling" });
-          const sent = settings.preferences.readOnly
-            ? err({ code: "read-only" })
-            : await postcards.send(message);
+          const next = await attempt(message, retries);
           if (isStopped) return;
-          if (recordAttempt(message, sent, retries) === "retry") {
+          if (next === "retry") {
             await sleep(nara, backoffMs(backoff, retries++));
             continue;
           }
@@ -177,7 +193,13 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
       };
       const discard = async (message: string) => {
         const read = await loaded;
-        return read.ok ? ok(store(without(message))) : read;
+        if (!read.ok) return read;
+        store(without(message));
+        return isHandedOver(message) ? handedOver.remove(message) : ok(undefined);
+      };
+      const resume = async (): Promise<void> => {
+        nara.viewChanged();
+        if ((await loaded).ok) await sendWaiting();
       };
 
       postcards.onChange(followJourneys);
@@ -186,7 +208,10 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
       });
 
       return {
-        start: () => void loaded.then(sendWaiting),
+        start() {
+          handedOver.watch(() => void resume());
+          void resume();
+        },
         stop() {
           isStopped = true;
         },
@@ -195,7 +220,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
            * The postcards that have not returned yet, oldest first. The page needs `id` as the key
            * of list items.
            */
-          outbox: () => queue.map((card) => ({ ...card, id: card.message })),
+          outbox: () => listAll().map((card) => ({ ...card, id: card.message })),
         },
         commands: {
           /** Queues a new postcard, or retries a failed one. Works offline. */

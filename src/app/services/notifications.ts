@@ -22,9 +22,10 @@ export interface NotificationsView {
   readonly endpoint: string | undefined;
   /**
    * Why the subscription does not work. `gone`: the push service has expired it, so the page must
-   * renew it. `quota`: the server has no capacity for it, and it is resent later.
+   * renew it. `quota`: the server has no capacity for it, and it is resent later. `unusable`: the
+   * server has refused it, because nothing can be sent to its endpoint or encrypted for its keys.
    */
-  readonly error: "gone" | "quota" | undefined;
+  readonly error: "gone" | "quota" | "unusable" | undefined;
   /** The server's public VAPID key (RFC 8292). Undefined until the server has responded. */
   readonly serverKey: string | undefined;
   readonly isFocused: boolean;

@@ -22,6 +22,8 @@ import { preferencesService } from "./user-data/preferences.ts";
 import { readGesturesService } from "./user-data/read-gestures.ts";
 import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { storedNoteService } from "./user-data/stored-note.ts";
+import { teaseCooldownsService } from "./user-data/tease-cooldowns.ts";
+import { unreadableRecordsService } from "./user-data/unreadable-records.ts";
 
 /** Services start in this order, and stop in reverse order. */
 export const appServices = [
@@ -40,8 +42,10 @@ export const appServices = [
   albumService,
   plantService,
   readGesturesService,
+  teaseCooldownsService,
   presentsService,
   backupService,
+  unreadableRecordsService,
   abuseReportsService,
   notificationsService,
   rockPaperScissorsService,

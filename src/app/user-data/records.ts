@@ -36,7 +36,7 @@ export interface Collection<Value> {
  * Declares a collection of records, which a service reads and writes through `userDataService`.
  *
  * @param name a unique name without a slash
- * @param schema the valibot schema of a record. Records that do not match it are ignored
+ * @param schema the valibot schema of a record. Records that do not match it are unreadable
  */
 export const collection = <Value>(
   name: string,
@@ -75,8 +75,14 @@ export const recordSchema = v.object({
 
 export function createRecord(key: string, value: unknown, timestampMs: number): DataRecord {
   const timestamp = Math.floor(timestampMs).toString(16).padStart(timestampDigits, "0");
-  return { key, version: timestamp + sha256Hex(JSON.stringify(value)).slice(0, 8), value };
+  return { key, version: timestamp + hashOf(value), value };
 }
+
+const hashOf = (value: unknown): string => sha256Hex(JSON.stringify(value)).slice(0, 8);
+
+/** Returns whether a record still has the value with which it was created. */
+export const isIntact = ({ version, value }: DataRecord): boolean =>
+  version.endsWith(hashOf(value));
 
 export const recordKey = ({ name }: Collection<unknown>, id: string): string => `${name}/${id}`;
 
@@ -90,8 +96,11 @@ export const timestampMsOf = ({ version }: DataRecord): number =>
 
 export const recordBytes = (record: DataRecord): number => utf8Length(JSON.stringify(record));
 
+/** Of two copies of one version, an intact one wins over a damaged one. */
 export const supersedes = (record: DataRecord, current: DataRecord | undefined): boolean =>
-  current === undefined || record.version > current.version;
+  current === undefined ||
+  record.version > current.version ||
+  (record.version === current.version && !isIntact(current) && isIntact(record));
 
 /**
  * Whether the user data is synced with the server. The collection has the single id `enabled`,

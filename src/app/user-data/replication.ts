@@ -26,10 +26,12 @@ import { type ApiError, isUnreadable, type ServerApi } from "../base/server-api.
 import {
   collection,
   type DataRecord,
+  isIntact,
   maxRecordBytes,
   recordBytes,
   recordKey,
   recordSchema,
+  syncSetting,
   syncSettingKey,
 } from "./records.ts";
 import type { UserData } from "./user-data.ts";
@@ -144,8 +146,9 @@ export function createReplication(deps: ReplicationDeps) {
 
   const pullSegment = async (id: string): Promise<SyncResult> => {
     const cached = parseJsonAs(manifestSchema, userData.local.get(manifestPrefix + id));
-    // Use the cached manifest only if the device still has all of the segment's records.
-    if (cached?.versions.every(([key, version]) => version <= (records.get(key)?.version ?? "")))
+    // Use the cached manifest only if the device still has all of the segment's records. A damaged
+    // record would otherwise replace its intact copy at the next compaction.
+    if (cached?.versions.every(([key, version]) => hasIntact(records.get(key), version)))
       return ok(addSegment(id, cached));
     const response = await server.request("sync.read", { id });
     if (!response.ok) return response;
@@ -279,6 +282,23 @@ export function createReplication(deps: ReplicationDeps) {
     hasPending: () => pending.size > 0,
   };
 }
+
+/** Returns whether the server may lack some of the user's records, without asking the server. */
+export function hasUnsyncedRecords(userData: UserData): boolean {
+  if (userData.get(syncSetting, "enabled") === undefined) return false;
+  const unsynced = new Set(userData.records.keys());
+  for (const [name, json] of userData.local) {
+    const manifest = name.startsWith(manifestPrefix)
+      ? parseJsonAs(manifestSchema, json)
+      : undefined;
+    for (const [key, version] of manifest?.versions ?? [])
+      if (version === userData.records.get(key)?.version) unsynced.delete(key);
+  }
+  return unsynced.size > 0;
+}
+
+const hasIntact = (record: DataRecord | undefined, minVersion: string): boolean =>
+  record !== undefined && record.version >= minVersion && isIntact(record);
 
 const isStorableRecord = (item: unknown): item is DataRecord =>
   v.is(recordSchema, item) && recordBytes(item) <= maxRecordBytes;

@@ -6,6 +6,8 @@
  * Invariants:
  * - A change becomes visible only after the device has persisted it.
  * - Transactions and merges run one at a time, and only after the stored records have been loaded.
+ * - An entry that cannot be read is kept and reported (unreadable-entries.ts). The values of a
+ *   collection are checked from the moment that a service first uses it.
  */
 
 import pLimit from "p-limit";
@@ -22,6 +24,7 @@ import {
   type Collection,
   createRecord,
   type DataRecord,
+  isIntact,
   maxRecordBytes,
   recordBytes,
   recordKey,
@@ -31,6 +34,11 @@ import {
   syncSettingKey,
   timestampMsOf,
 } from "./records.ts";
+import {
+  type Entry,
+  trackUnreadableEntries,
+  type UnreadableEntries,
+} from "./unreadable-entries.ts";
 
 /**
  * Collects changes that are persisted atomically. Reads do not see the changes until they are
@@ -95,6 +103,8 @@ export interface UserData {
    */
   readonly records: ReadonlyMap<string, DataRecord>;
   /** @internal */
+  readonly unreadable: UnreadableEntries;
+  /** @internal */
   merge(records: readonly DataRecord[]): Promise<Result<void, StorageError>>;
   /** @internal */
   onChange(listener: (changed: readonly DataRecord[]) => void): Cancel;
@@ -108,7 +118,8 @@ export interface UserDataDeps {
   warn(text: string, error?: unknown): void;
 }
 
-type Entry = readonly [key: string, value: string | undefined];
+/** The parsed value of a record that fails its collection's schema. */
+const invalid = Symbol();
 
 /** Returns the prefix of all keys that a nara writes to the `DeviceStore`. */
 export const devicePrefixOf = (publicKey: string): string => `data of ${publicKey} `;
@@ -132,16 +143,46 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
   const records = new Map<string, DataRecord>();
   const idsByCollection = new Map<string, Set<string>>();
   const parsedValues = new WeakMap<DataRecord, unknown>();
+  const collections = new Map<string, Collection<unknown>>();
+  const unreadable = trackUnreadableEntries(devicePrefixOf(publicKey));
   const local = new Map<string, string>();
   const changes = createListeners<readonly DataRecord[]>({ error: warn });
   let isLoaded = false;
   const mutex = pLimit(1);
+
+  const parse = <Value>({ schema }: Collection<Value>, record: DataRecord): Value | undefined => {
+    if (record.value === null) return undefined;
+    if (!parsedValues.has(record)) {
+      const parsed = v.safeParse(schema, record.value);
+      parsedValues.set(record, parsed.success ? parsed.output : invalid);
+    }
+    const value = parsedValues.get(record);
+    return value === invalid ? undefined : (value as Value);
+  };
+
+  const failsSchema = (record: DataRecord): boolean => {
+    const collection = collections.get(splitKey(record.key)[0]);
+    if (collection !== undefined) parse(collection, record);
+    return parsedValues.get(record) === invalid;
+  };
+
+  const check = (record: DataRecord | undefined): void => {
+    if (record && failsSchema(record))
+      unreadable.add([recordPrefix + record.key, JSON.stringify(record)]);
+  };
+
+  const register = (collection: Collection<unknown>): void => {
+    if (collections.has(collection.name)) return;
+    collections.set(collection.name, collection);
+    for (const id of ids(collection)) check(records.get(recordKey(collection, id)));
+  };
 
   const publish = (changed: readonly DataRecord[]): void => {
     for (const record of changed) {
       const [name, id] = splitKey(record.key);
       records.set(record.key, record);
       idsByCollection.set(name, (idsByCollection.get(name) ?? new Set()).add(id));
+      check(record);
     }
     if (changed.length > 0) changes.notify(changed);
   };
@@ -149,7 +190,8 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
   /** Atomically persists the records that win the merge, together with `otherEntries`. */
   const commit = async (
     incoming: readonly DataRecord[],
-    otherEntries: readonly Entry[] = [],
+    otherEntries: readonly Entry[],
+    origin: "local" | "merge",
   ): Promise<Result<void, StorageError>> => {
     const winners = new Map<string, DataRecord>();
     for (const record of incoming) {
@@ -160,12 +202,26 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
     const entries = [...winners]
       .map(([key, record]): Entry => [recordPrefix + key, JSON.stringify(record)])
       .concat(otherEntries);
+    const written = new Map(entries);
+    const moves = unreadable.planMoves(({ key, version, isInPlace }) => {
+      if (!written.has(key)) return undefined;
+      const winner = winners.get(key.slice(recordPrefix.length));
+      if (winner === undefined) return "replaced";
+      const isOlder = origin === "merge" && winner.version < (version ?? "");
+      if (isOlder || !isIntact(winner)) return "replaced";
+      if (winner.value === null) return "deleted";
+      // A newer release may change its record many times, so keep only the latest that is unreadable here.
+      const current = records.get(winner.key);
+      if (isInPlace && current && isIntact(current) && failsSchema(winner)) return "deleted";
+      return origin === "merge" && version !== undefined ? "superseded" : "replaced";
+    });
     try {
-      if (entries.length > 0) await device?.write(entries);
+      if (entries.length > 0) await device?.write([...new Map([...moves, ...entries])]);
     } catch (error) {
       warn(`failed to write user data: ${errorMessage(error)}`, error);
       return err({ code: "write-failed" });
     }
+    unreadable.recordMoves(moves);
     cacheLocal(otherEntries);
     publish([...winners.values()]);
     return ok(undefined);
@@ -183,10 +239,12 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
     const staged = new Map<string, DataRecord>();
     const entries: Entry[] = [];
     const set = (collection: Collection<unknown>, id: string, value: unknown, atMs?: number) => {
+      register(collection);
       const key = recordKey(collection, id);
       const current = staged.get(key) ?? records.get(key);
-      if (atMs === undefined && JSON.stringify(current?.value ?? null) === JSON.stringify(value))
-        return;
+      const isUnchanged = JSON.stringify(current?.value ?? null) === JSON.stringify(value);
+      const deletesUnreadable = () => value === null && unreadable.ids(collection).includes(id);
+      if (atMs === undefined && isUnchanged && !deletesUnreadable()) return;
       // Advance past the current version, so that the change wins even if this device's clock is
       // behind.
       const nextMs = Math.max(msOf(clock.nowNs()), current ? timestampMsOf(current) + 1 : 0);
@@ -204,15 +262,18 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
       delete: (collection, id) => set(collection, id, null),
       setLocal: (name, value) => void entries.push([localPrefix + name, value]),
     };
-    return { transaction, commit: () => commit([...staged.values()], entries) };
+    return { transaction, commit: () => commit([...staged.values()], entries, "local") };
   };
 
   const loadFrom = async (store: DeviceStore): Promise<void> => {
-    const entries = [...(await store.list(devicePrefixOf(publicKey)))];
-    const stored = entries.filter(([key]) => key.startsWith(recordPrefix));
-    const valid = stored.flatMap(([, json]) => parseJsonAs(recordSchema, json) ?? []);
-    if (valid.length < stored.length) warn(`${stored.length - valid.length} records are corrupt`);
-    cacheLocal(entries);
+    const valid: DataRecord[] = [];
+    for (const entry of await store.list(devicePrefixOf(publicKey))) {
+      const [key, json] = entry;
+      const record = key.startsWith(recordPrefix) ? parseJsonAs(recordSchema, json) : undefined;
+      if (record) valid.push(record);
+      else if (key.startsWith(localPrefix) && typeof json === "string") cacheLocal([entry]);
+      else unreadable.add(entry);
+    }
     publish(valid.filter((record) => supersedes(record, records.get(record.key))));
   };
 
@@ -239,15 +300,14 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
     });
 
   const get = <Value>(collection: Collection<Value>, id: string): Value | undefined => {
+    register(collection);
     const record = records.get(recordKey(collection, id));
-    if (record === undefined || record.value === null) return undefined;
-    if (!parsedValues.has(record)) {
-      const parsed = v.safeParse(collection.schema, record.value);
-      parsedValues.set(record, parsed.success ? parsed.output : undefined);
-    }
-    return parsedValues.get(record) as Value | undefined;
+    return record && parse(collection, record);
   };
-  const ids: UserData["ids"] = ({ name }) => [...(idsByCollection.get(name) ?? [])];
+  const ids: UserData["ids"] = (collection) => {
+    register(collection);
+    return [...(idsByCollection.get(collection.name) ?? [])];
+  };
 
   return {
     get isPersistent() {
@@ -264,14 +324,17 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
     local,
     transact,
     update: (run) => transact((transaction) => ok(void assertSynchronous(run(transaction)))),
-    watch: (collection, listener) =>
-      changes.add((changed) => {
+    watch(collection, listener) {
+      register(collection);
+      return changes.add((changed) => {
         const prefix = recordKey(collection, "");
         const matching = changed.filter(({ key }) => key.startsWith(prefix));
         if (matching.length > 0) listener(matching.map(({ key }) => key.slice(prefix.length)));
-      }),
+      });
+    },
     records,
-    merge: (incoming) => exclusively(() => commit(incoming)),
+    unreadable,
+    merge: (incoming) => exclusively(() => commit(incoming, [], "merge")),
     onChange: changes.add,
   };
 }

@@ -8,7 +8,7 @@ export const linkErrors = {
   unknownCode: "This code is wrong, used, expired or from another site. Get a new one.",
   badLink: "This link is incomplete. Make sure you copied all of it.",
   notFound:
-    "There's no online backup of this nara. Sync may have been turned off. Use another device or a backup file.",
+    "No online backup was found. If you typed the link, check it for typos. Otherwise, sync may have been turned off, so use another device or a backup file.",
   erased: "This nara has been deleted and can't be recovered.",
   passkeyCancelled:
     "The passkey request was cancelled or didn't work. Try again, or use a recovery link.",
@@ -201,7 +201,14 @@ export const devices = {
     linkedTitle: "Device added",
     linked: (name: ShownName) =>
       `${name} is now signed in on your other device too. It's awake on one device at a time: the one you opened last.`,
-    syncOff: "Sync is off, so each letter reaches only one device.",
+    unsent: {
+      changes:
+        "Your latest changes are only on this device so far. Keep this page open, and they'll be sent as soon as it's connected.",
+      mail: "Your latest letters haven't been sent yet. Keep this page open, and they'll be sent as soon as it's connected.",
+      quota: "Your latest changes are only on this device, because your online backup is full.",
+    },
+    syncOff:
+      "Sync is off, so each letter reaches only one device. Your changes and unsent postcards stay on this one.",
     useHere: "Use here",
   },
   otherTab: {

@@ -120,6 +120,9 @@ export const errors = {
   "sync-quota":
     "This site has no more space for your online backup, so recent changes are only on this device. Save a backup file.",
   "damaged-backup": "This backup is damaged or in an unsupported format. Try another one.",
+  "not-a-backup": "That's not a backup. Look for a file whose name ends in .soul.txt.",
+  "newer-backup":
+    "This backup is from a newer version of the app. Restore it on a site that has been updated.",
   "foreign-backup": "This backup belongs to a different nara. Try another one.",
 
   // The worker that runs the nara.
@@ -154,6 +157,8 @@ export const errors = {
   "invalid-wrapped-soul":
     "Couldn't read the nara that the server sent. Reload the page and try again.",
 
+  "storage-newer":
+    "A newer version of this app saved your nara, so this version leaves it unchanged. Reload the page to update. If that doesn't help, ask whoever runs this site to update it.",
   "storage-unreadable": "Can't read this browser's storage. Reload the page.",
   "not-a-soul": "The saved data isn't a valid nara.",
   "import-stopped": "The import didn't finish. Try again.",

@@ -214,6 +214,12 @@ export const storage = {
   unreadable:
     "Some of your data couldn't be read, so it isn't shown. Nothing was deleted. Reload the page.",
   cleared: "Your browser has deleted your nara's data. Put it back to keep saving changes.",
+  newer:
+    "A newer version of this app has updated your data. Reload the page to keep saving changes.",
+  unreadableRecords: (count: number) =>
+    count === 1
+      ? "1 saved item on this device couldn't be read, so something may be missing. It wasn't deleted."
+      : `${count} saved items on this device couldn't be read, so something may be missing. They weren't deleted.`,
   storeAgain: "Put it back",
   save: "Save a backup",
   notNow: "Not now",

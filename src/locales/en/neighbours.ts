@@ -407,7 +407,7 @@ export const friendship = {
     erased: (name: ShownName) =>
       `${name} has been deleted and can't receive mail any more. You can still read your letters.`,
     rejected: (name: ShownName) =>
-      `${name} isn't accepting your mail. They may have blocked you, or removed you as a friend.`,
+      `${name} wasn't accepting your mail when you last wrote. They may have blocked you, or removed you as a friend.`,
   },
   relations: { blocked: "Blocked", deleted: "Deleted" },
   block: "Block",

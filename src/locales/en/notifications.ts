@@ -18,9 +18,14 @@ export const notifications = {
     "not-offered": "This site doesn't offer notifications.",
     "no-server": "Notifications aren't available right now.",
   },
-  overQuota: "The server has no space to add this device. We'll try again later.",
+  errors: {
+    quota: "The server has no space to add this device. We'll try again later.",
+    unusable: "The server can't reach this browser. Try turning notifications off and on again.",
+  },
   notAllowed: "Notifications weren't allowed, so they're still off.",
   failed: "Couldn't turn on notifications. Try again in a minute.",
+  /** For a push that cannot be understood, or whose sender is blocked. */
+  general: "Open your nara to check for news",
   titles: {
     letter: (friend: ShownName) => `A letter from ${friend}`,
     move: (friend: ShownName) => `${friend} made a move`,

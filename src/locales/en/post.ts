@@ -153,8 +153,10 @@ export const letters = {
     delivered: () => "Delivered",
     "no-mailbox": (name) => `It'll arrive when you and ${name} are both online.`,
     full: (name) => `Not sent yet: ${name}'s mailbox is full. Your nara will keep trying.`,
-    rejected: (name) => `Not delivered: ${name} isn't accepting your letters.`,
-    erased: (name) => `Not delivered: ${name} has been deleted.`,
+    rejected: (name) => `Not delivered: ${name} wasn't accepting your letters.`,
+    unconfirmed: (name) =>
+      `Delivery not confirmed: ${name} wasn't accepting your letters. It may still arrive.`,
+    erased: (name) => `Delivery not confirmed: ${name} has been deleted.`,
   } as Readonly<Record<DeliveryState, (name: ShownName) => string>>,
 };
 

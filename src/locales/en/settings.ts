@@ -88,7 +88,7 @@ export const about = {
     answerWithReports: "You and your friend, unless one of you reports a letter.",
     mailboxes: "The server only stores them encrypted.",
     withSync:
-      "With sync on, a cookie brings your nara back if the browser deletes it. That cookie's secret passes through the server, so you do have to trust whoever runs this site.",
+      "With sync on and HTTPS, a cookie brings your nara back if the browser deletes it. That cookie's secret passes through the server, so you do have to trust whoever runs this site.",
     withoutSync:
       "This site keeps no backup of your nara. It does supply the app, so you have to trust whoever runs it.",
   },
@@ -202,8 +202,22 @@ export const backup = {
   downloaded: (file: string) => `Download started. Check that you have ${file}.`,
   file: "Backup file",
   pasted: "Or paste its contents",
-  name: "Custom name",
-  nameHint: "Leave blank unless it has a network name that you chose, like quiet-fern.",
+  nameNeeded: "This backup doesn't say which nara it holds. Enter its network name to continue.",
+  name: "Network name",
+  nameHint:
+    "The name that you chose, like quiet-fern. If you never chose one, check the backup for typos.",
+  wrongName:
+    "That name doesn't match this backup. Check both for typos. With another name, your nara will look different and others may not recognise it.",
+  useNameAnyway: "Use this name anyway",
+  chooseAnother: "Choose another backup",
+  damage: (entries: number | "unknown") =>
+    entries === "unknown"
+      ? "Part of this backup is missing or was changed. Use the original file if you have it."
+      : `${entries === 1 ? "1 entry in this backup was" : `${entries} entries in this backup were`} changed, for instance by an editor's text encoding, and will be left out. Use the original file if you have it.`,
+  restIsIntact: "You can still restore the rest.",
+  soulIsIntact:
+    "You can still continue with your nara alone. Your friends, letters, note and album will only come back if they were synced.",
+  unreadable: "Couldn't open that file. Choose it again.",
   check: "Check",
   tooLarge: "That file is too big to be a backup. Choose another one.",
   nothingChosen: "Choose a backup file or paste its contents.",

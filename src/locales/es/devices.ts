@@ -7,7 +7,7 @@ export const linkErrors = {
   unknownCode: "Este código es incorrecto, ya se usó, caducó o es de otro sitio. Genera uno nuevo.",
   badLink: "El enlace está incompleto. Comprueba que lo copiaste entero.",
   notFound:
-    "Este nara no tiene copia en línea. Puede que se haya desactivado la sincronización. Usa otro dispositivo o una copia de seguridad.",
+    "No se ha encontrado ninguna copia en línea. Si has tecleado el enlace, comprueba que no tenga errores. Si no, puede que se haya desactivado la sincronización: usa otro dispositivo o una copia de seguridad.",
   erased: "Este nara se ha eliminado y no se puede recuperar.",
   passkeyCancelled:
     "No se pudo usar la llave de acceso. Vuelve a intentarlo o usa un enlace de recuperación.",
@@ -196,7 +196,15 @@ export const devices: typeof english.devices = {
     linkedTitle: "Dispositivo añadido",
     linked: (name) =>
       `${name} ya está también en tu otro dispositivo. Solo se despierta en uno a la vez: el último que hayas usado.`,
-    syncOff: "La sincronización está desactivada. Cada carta llega a un solo dispositivo.",
+    unsent: {
+      changes:
+        "Por ahora, tus últimos cambios solo están en este dispositivo. Deja esta página abierta y se enviarán en cuanto haya conexión.",
+      mail: "Tus últimas cartas aún no se han enviado. Deja esta página abierta y se enviarán en cuanto haya conexión.",
+      quota:
+        "Tus últimos cambios solo están en este dispositivo, porque tu copia en línea está llena.",
+    },
+    syncOff:
+      "La sincronización está desactivada. Cada carta llega a un solo dispositivo. Tus cambios y las postales sin enviar se quedan en este.",
     useHere: "Usar aquí",
   },
   otherTab: {

@@ -102,6 +102,10 @@ export const errors: typeof english.errors = {
   "sync-quota":
     "Este sitio no tiene más espacio para tu copia en línea: los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
   "damaged-backup": "Esta copia está dañada o su formato no es compatible. Prueba con otra.",
+  "not-a-backup":
+    "Eso no es una copia de seguridad. Busca un archivo cuyo nombre acabe en .soul.txt.",
+  "newer-backup":
+    "Esta copia es de una versión más reciente de la app. Restáurala en un sitio actualizado.",
   "foreign-backup": "Esta copia es de otro nara. Prueba con otra.",
 
   unexpected: "Algo ha fallado. Vuelve a intentarlo o consulta la consola del navegador.",
@@ -132,6 +136,8 @@ export const errors: typeof english.errors = {
   "invalid-wrapped-soul":
     "No se pudo leer el nara que envió el servidor. Recarga la página y vuelve a intentarlo.",
 
+  "storage-newer":
+    "Una versión más reciente de esta aplicación guardó tu nara, así que esta versión no lo modifica. Recarga la página para actualizarla. Si no funciona, pide a quien gestiona este sitio que lo actualice.",
   "storage-unreadable": "No se puede leer el almacenamiento de este navegador. Recarga la página.",
   "not-a-soul": "Los datos guardados no son de un nara válido.",
   "import-stopped": "La importación no ha terminado. Vuelve a intentarlo.",

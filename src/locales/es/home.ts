@@ -201,6 +201,12 @@ export const storage: typeof english.storage = {
     "Algunos de tus datos no se muestran porque no se pudieron leer. No se ha borrado nada. Recarga la página.",
   cleared:
     "Tu navegador ha borrado los datos de tu nara. Recupéralos para seguir guardando cambios.",
+  newer:
+    "Una versión más reciente de esta aplicación ha actualizado tus datos. Recarga la página para seguir guardando cambios.",
+  unreadableRecords: (count) =>
+    count === 1
+      ? "No se pudo leer 1 elemento guardado en este dispositivo, así que puede faltar algo. No se ha borrado."
+      : `No se pudieron leer ${count} elementos guardados en este dispositivo, así que puede faltar algo. No se han borrado.`,
   storeAgain: "Recuperar los datos",
   save: "Guardar una copia",
   notNow: "Ahora no",

@@ -342,7 +342,7 @@ export const friendship: typeof english.friendship = {
     erased: (name) =>
       `Se ha eliminado a ${name} y ya no puede recibir correo. Puedes seguir leyendo las cartas.`,
     rejected: (name) =>
-      `${name} no acepta tu correo. Puede que te haya bloqueado o quitado de sus amigos.`,
+      `${name} no aceptaba tu correo la última vez que escribiste. Puede que te haya bloqueado o quitado de sus amigos.`,
   },
   relations: { blocked: "Nara bloqueado", deleted: "Nara eliminado" },
   block: "Bloquear",

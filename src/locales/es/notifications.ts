@@ -14,10 +14,14 @@ export const notifications: typeof english.notifications = {
     "not-offered": "Este sitio no ofrece notificaciones.",
     "no-server": "Las notificaciones no están disponibles ahora.",
   },
-  overQuota:
-    "El servidor no tiene espacio para añadir este dispositivo. Lo intentaremos más tarde.",
+  errors: {
+    quota: "El servidor no tiene espacio para añadir este dispositivo. Lo intentaremos más tarde.",
+    unusable:
+      "El servidor no puede avisar a este navegador. Desactiva las notificaciones y vuelve a activarlas.",
+  },
   notAllowed: "No has permitido las notificaciones, así que siguen desactivadas.",
   failed: "No se pudieron activar las notificaciones. Inténtalo de nuevo en un minuto.",
+  general: "Abre tu nara para ver si hay novedades",
   titles: {
     letter: (friend) => `Una carta de ${friend}`,
     move: (friend) => `${friend} ya jugó`,

@@ -134,8 +134,10 @@ export const letters: typeof english.letters = {
     delivered: () => "Entregada",
     "no-mailbox": (name) => `Llegará cuando coincidas en línea con ${name}.`,
     full: (name) => `Aún sin enviar: ${name} tiene el buzón lleno. Tu nara seguirá intentándolo.`,
-    rejected: (name) => `No entregada: ${name} no acepta tus cartas.`,
-    erased: (name) => `No entregada: se ha eliminado a ${name}.`,
+    rejected: (name) => `No entregada: ${name} no aceptaba tus cartas.`,
+    unconfirmed: (name) =>
+      `Entrega sin confirmar: ${name} no aceptaba tus cartas. Puede que aún llegue.`,
+    erased: (name) => `Entrega sin confirmar: se ha eliminado a ${name}.`,
   },
 };
 

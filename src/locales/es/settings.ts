@@ -80,7 +80,7 @@ export const about: typeof english.about = {
     answerWithReports: "Tú y quien las recibe, salvo que se denuncie una carta.",
     mailboxes: "El servidor solo las guarda cifradas.",
     withSync:
-      "Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
+      "Con la sincronización activada y HTTPS, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
     withoutSync:
       "Este sitio no guarda ninguna copia de tu nara. Aun así, la app viene de él, así que tienes que confiar en quien lo administra.",
   },
@@ -190,8 +190,22 @@ export const backup: typeof english.backup = {
   downloaded: (file) => `Descarga iniciada. Comprueba que tienes ${file}.`,
   file: "Copia de seguridad",
   pasted: "O pega su contenido",
-  name: "Nombre personalizado",
-  nameHint: "Déjalo en blanco, salvo que hayas elegido su nombre en la red, como quiet-fern.",
+  nameNeeded: "Esta copia no indica de qué nara es. Escribe su nombre en la red para continuar.",
+  name: "Nombre en la red",
+  nameHint:
+    "El nombre que elegiste, como quiet-fern. Si nunca elegiste uno, revisa si la copia tiene erratas.",
+  wrongName:
+    "Ese nombre no coincide con esta copia. Revisa los dos. Con otro nombre, tu nara tendrá otro aspecto y puede que nadie sepa quién es.",
+  useNameAnyway: "Usar este nombre de todos modos",
+  chooseAnother: "Elegir otra copia",
+  damage: (entries) =>
+    entries === "unknown"
+      ? "Falta una parte de esta copia, o se ha modificado. Usa el archivo original si lo tienes."
+      : `${entries === 1 ? "Se omitirá 1 entrada de esta copia que ha cambiado" : `Se omitirán ${entries} entradas de esta copia que han cambiado`}, por ejemplo por la codificación de un editor. Usa el archivo original si lo tienes.`,
+  restIsIntact: "Aun así puedes restaurar el resto.",
+  soulIsIntact:
+    "Aún puedes continuar solo con tu nara. Tus amigos, cartas, nota y álbum solo volverán si estaban sincronizados.",
+  unreadable: "No se pudo abrir ese archivo. Vuelve a elegirlo.",
   check: "Comprobar",
   tooLarge: "Ese archivo es demasiado grande para ser una copia. Elige otro.",
   nothingChosen: "Elige una copia de seguridad o pega su contenido.",

@@ -36,7 +36,7 @@ import { observation } from "./observation.ts";
 import { ping } from "./ping.ts";
 import { chau, heyThere, seen } from "./presence.ts";
 import { serviceEvent } from "./service-event.ts";
-import { social } from "./social.ts";
+import { isTransient, social } from "./social.ts";
 
 /** All kinds of events, keyed by the name in the wire field `svc` (§1). */
 export const eventKinds = {
@@ -233,6 +233,10 @@ export const isAlwaysSampled = (event: SyncEvent): boolean =>
 
 /** Returns whether the event is a greeting, which announces the author's public key. */
 export const embedsKey = (event: SyncEvent): boolean => kindOf(event).embeddedKey !== undefined;
+
+/** Returns whether an author relies on others to keep the event: a service's event, a tease or a wave. */
+export const isLasting = (event: SyncEvent): boolean =>
+  event.kind === "service" || (event.kind === "social" && !isTransient(event.payload));
 
 /** Returns the base64 key with which the event must be signed, if the event contains it. */
 export function carriedKeyOf(event: SyncEvent): string | undefined {

@@ -27,9 +27,15 @@ export interface NaraPreferences {
    * coordinates.
    */
   readonly stealth: boolean;
-  /** Whether the nara teases others on its own. Teases that the user requests are always sent. */
+  /**
+   * Whether the nara teases others on its own. Teases that the user requests are always sent. In the
+   * library, the default is false.
+   */
   readonly teasesOthers: boolean;
-  /** Whether the nara starts and joins trends. Leaving a trend is always allowed. */
+  /**
+   * Whether the nara starts and joins trends. Leaving a trend is always allowed. In the library, the
+   * default is false.
+   */
   readonly followsTrends: boolean;
   /** The daily interval in which the nara only signals that it is online, or null for none. */
   readonly quietHours: QuietHours | null;

@@ -141,7 +141,7 @@ export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
         const isBoundary = kind === "chau" || (kind === "hey-there" && !isReconnect(tsNs));
         addEvidence(name, { kind: isBoundary ? kind : "event", atMs, id }, event);
       } else if (embedsKey(event)) recordOldGreeting(event);
-      if (isHeartbeatEvent(event)) recordAsOurs(name);
+      if (isHeartbeatEvent(event) || kind === "service") recordAsOurs(name);
     },
     recordContact(name, atMs) {
       store.applyClockSetback();

@@ -11,7 +11,7 @@
  *
  * | test | evidence | used to |
  * |---|---|---|
- * | `lives.mayBeGoNara` | no heartbeat or signed report so far, which is also true of every newcomer | withhold events and votes |
+ * | `lives.mayBeGoNara` | no heartbeat, service event or signed report so far, which is also true of every newcomer | withhold events and votes |
  * | `looksLikeGoNara` | the same, and no other sign of this implementation | choose which messages to send and expect |
  * | `isRunningGoNara` | no heartbeat, although one is overdue | do extra work for Go naras |
  */

@@ -290,11 +290,14 @@ export function createReceiver(deps: ReceiverDeps) {
     countDrop: dropEvent,
     onStored: (event, origin, isProven) =>
       tracer.record?.({ type: "stored", event, origin, isProven }),
-    onIngested: (ingested) => dispatchEvent(ingested),
+    onIngested(ingested) {
+      networkState.eventListeners.notify(ingested.event);
+      dispatchEvent(ingested);
+    },
+    onUnstoredGreeting: (greeting) => dispatchEvent(greeting),
   });
 
   const dispatchEvent = ({ event, source, claimedId }: IngestedEvent): void => {
-    networkState.eventListeners.notify(event);
     handlers.get(event.kind)?.notify([event, { source, claimedId }]);
   };
 

@@ -32,6 +32,14 @@ export interface EventArchive {
   whileRestoring<Value>(restoration: Promise<Value>): Promise<Value>;
 }
 
+/** Where a resident writes events before it confirms them. Each method resolves with its success. */
+export interface EventStorage {
+  /** Writes a service's event or a social event of the ledger. */
+  saveEvent(event: SyncEvent): Promise<boolean>;
+  /** Writes the whole ledger, which is expensive. */
+  saveLedger(): Promise<boolean>;
+}
+
 export interface RestoreStats extends DumpStats {
   /** Number of events that were added to the ledger. */
   readonly stored: number;

@@ -29,10 +29,14 @@ export interface AcquaintanceSource {
 /**
  * Lists the known naras, including this nara, the most trusted first. A nara is listed only if it
  * has signed a message that includes its name.
+ *
+ * @param names limits the list to these naras
  */
-export const listAcquaintances = ({ keyring, lives, trust }: AcquaintanceSource): Acquaintance[] =>
-  lives
-    .names()
+export const listAcquaintances = (
+  { keyring, lives, trust }: AcquaintanceSource,
+  names = lives.names(),
+): Acquaintance[] =>
+  names
     .filter(keyring.isProven)
     .sort(trust.mostTrustedFirst)
     .map((name) => ({

@@ -72,6 +72,11 @@ export interface IngestionDeps {
   onStored?(event: SyncEvent, source: EventOrigin, isProven: boolean): void;
   /** Called for each event that was accepted and added to the ledger. */
   onIngested?(ingested: IngestedEvent): void;
+  /**
+   * Called once for each accepted hey_there and chau that a full ledger has rejected. Services must
+   * learn that a neighbour has started or stopped, whether or not the ledger remembers it.
+   */
+  onUnstoredGreeting?(greeting: IngestedEvent): void;
 }
 
 export interface IngestedEvent {
@@ -158,6 +163,8 @@ const maxSecondHand = 12_000;
  * arrived.
  */
 const maxArrivals = 6000;
+/** The number of rejected greetings whose ids are remembered: one for each possible neighbour. */
+const maxUnstoredGreetings = 2000;
 
 export function createIngestion(deps: IngestionDeps): Ingestion {
   const {
@@ -174,6 +181,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
   const checkpointLimiter = createSubjectLimiter(observationLimits);
   const secondHand = new BoundedMap<string, true>(maxSecondHand);
   const arrivals = new BoundedMap<string, EventOrigin>(maxArrivals);
+  const unstoredGreetings = new BoundedMap<string, true>(maxUnstoredGreetings);
   const rules = new Map<string, (event: never, source: EventOrigin) => DropReason | undefined>();
   const isTrusted = (name: string): boolean => isTrustedTier(deps.tierOf(name));
 
@@ -329,6 +337,13 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     deps.onIngested?.({ event, source, claimedId });
   };
 
+  /** Peers offer an event again if the ledger lacks it, so its id is remembered here. */
+  const announceUnstored = ({ event, proof }: AcceptedEvent, source: EventOrigin): void => {
+    if (proof !== "proven" || !embedsKey(event) || unstoredGreetings.has(event.id)) return;
+    unstoredGreetings.set(event.id, true);
+    deps.onUnstoredGreeting?.({ event, source, claimedId: undefined });
+  };
+
   /**
    * Stores a verified event, or returns the reason for dropping it.
    * @param list the signed list that contains the event, if any
@@ -361,6 +376,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       verified.proof === "vouched" ? { proof: "vouched", voucher: verified.voucher } : proven;
     const event = sharing.internEvent(verified.event);
     const added = store(event, source, options);
+    if (!added.ok && added.error === "ledger_full") announceUnstored(verified, source);
     if (!added.ok) return added.error satisfies AddError;
     announce(event, verified, source, list);
     return undefined;

@@ -13,8 +13,10 @@
  * - A request without `Origin` is rejected if `Sec-Fetch-Site` shows that another website is
  *   loading it as a subresource, such as an image. The page's static files are exempt.
  *
- * The port forwarding of a cloud editor rewrites both `Host` and `Origin` to localhost. Where the
- * page's real address matters, the page therefore states it, and `--public-url` must confirm it.
+ * A proxy may rewrite `Host` and `Origin`, together or separately, to an address of the server
+ * such as localhost. `--public-url` then lists the addresses that the server does not recognise
+ * by itself. Where the page's real address matters, the page states it, and that option must
+ * confirm it. `X-Forwarded-Host` is ignored, because a page can forge it.
  */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
@@ -23,7 +25,12 @@ import { memoize } from "../../nara/base/bounded-map.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { portOf } from "../../shared/addresses.ts";
 import type { RelayContext } from "../base/context.ts";
-import { isLoopbackHost, parseAuthority } from "../base/network-address.ts";
+import {
+  hostOfUrl,
+  isLoopbackHost,
+  isPublicOrigin,
+  parseAuthority,
+} from "../base/network-address.ts";
 
 export interface AccessError {
   readonly status: 400 | 403 | 421;
@@ -78,17 +85,50 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     ...(deps.ownHosts ?? []),
     ...publicUrls.map((url) => new URL(url).hostname),
   ]);
-  const allowedOrigins = new Set([...publicUrls, ...origins].map(normaliseOrigin));
+  const otherOrigins = new Set(origins.map(normaliseOrigin));
   const publicOrigins = new Set(publicUrls.map(normaliseOrigin));
+  const publicPages = publicUrls.map((url) => new URL(url));
+  const domains = new Set(publicUrls.filter(isPublicOrigin).map((url) => new URL(url).host));
 
   /**
    * Returns whether the request is same-origin. If the server uses TLS, the origin must use HTTPS
    * too, because anybody on the network could forge a plain HTTP page.
    */
-  const isOwnPage = (origin: string, host: string): boolean =>
+  const isSameOrigin = (origin: string, host: string): boolean =>
     matchesHost(origin, host) && (!usesTls || new URL(origin).protocol === "https:");
-  const isAllowedPage = (origin: string, host: string): boolean =>
-    allowedOrigins.has(normaliseOrigin(origin)) || isOwnPage(origin, host);
+  const isOwnPage = (origin: string, host: string): boolean =>
+    publicOrigins.has(normaliseOrigin(origin)) || isSameOrigin(origin, host);
+  /**
+   * Returns whether a proxy seems to have replaced another website's `Origin` with this server's.
+   * The first row that fits decides.
+   *
+   * | `Sec-Fetch-Site` | `Origin` | rewritten |
+   * |---|---|---|
+   * | neither `cross-site` nor `same-site` | any | no |
+   * | either | not this server's | no |
+   * | either | on the internet, and listed in `--origin` | no |
+   * | either | on the internet, and one of several domains in `--public-url` | no |
+   * | either | any other of this server's | yes |
+   */
+  const isOriginRewritten = (origin: string, host: string, site: string): boolean => {
+    if (!["cross-site", "same-site"].includes(site) || !isOwnPage(origin, host)) return false;
+    const page = normaliseOrigin(origin);
+    const isListed = otherOrigins.has(page) || (publicOrigins.has(page) && domains.size > 1);
+    return !(isListed && isPublicOrigin(page));
+  };
+  /**
+   * Asks for an address of this server that `--public-url` lacks. The address comes from a client,
+   * so only one on localhost becomes a complete option that an operator might paste.
+   */
+  const askForAddress = (origin?: string): string => {
+    if (publicUrls.length === 0) return "If it is this server's, add it with `--public-url URL`.";
+    const isLocal = origin !== undefined && isLoopbackHost(hostOfUrl(new URL(origin)));
+    return `If it is this server's, or its proxy's name for it, list it too: \`--public-url ${isLocal ? origin : "URL"}\`.`;
+  };
+  const orderAdvice =
+    publicUrls.length === 0
+      ? "If the browser shows another URL, pass both to that option, the browser's first."
+      : undefined;
   /** @param advice only for the log, because the reason of a WebSocket's close frame is short */
   const logged = (error: AccessError, advice?: string): AccessError => {
     warn("web", advice === undefined ? error.message : `${error.message} ${advice}`);
@@ -96,15 +136,8 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
   };
   const unknownHost = (text: string): AccessError => {
     const host = parseHost(text)?.host ?? text;
-    // The name is attacker-controlled, so do not suggest a complete option that an operator might
-    // paste.
-    const message =
-      `This server does not know the host name ${host}. ` +
-      "If it is this server's, add it with `--public-url URL`.";
-    return logged(
-      { status: 421, reason: "unknown host name", message },
-      "If the browser shows another URL, pass both to that option, the browser's first.",
-    );
+    const message = `This server does not know the host name ${host}. ${askForAddress()}`;
+    return logged({ status: 421, reason: "unknown host name", message }, orderAdvice);
   };
   const crossOrigin = (message: string, advice?: string): AccessError =>
     logged({ status: 403, reason: "cross-origin request not allowed", message }, advice);
@@ -124,7 +157,7 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     if (requested === undefined) {
       return logged(
         { status: 400, reason: "invalid Host header", message: "The Host header is invalid." },
-        "A proxy must forward the browser's Host header, and `--public-url URL` must name that host.",
+        "A proxy must forward the browser's Host header.",
       );
     }
     if (isIP(requested.host) !== 0 || ownHosts.has(requested.host)) return undefined;
@@ -132,22 +165,39 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
     return unknownHost(host.toLowerCase());
   };
-  const validateOrigin = (headers: IncomingHttpHeaders): AccessError | undefined => {
+  /** @param isLinkAllowed a proxy that sets `Origin` on all requests also adds it to followed links */
+  const validateOrigin = (
+    headers: IncomingHttpHeaders,
+    isLinkAllowed = false,
+  ): AccessError | undefined => {
     const { origin, host = "", "sec-fetch-site": site = "" } = headers;
     if (origin === undefined) return undefined;
-    if (["cross-site", "same-site"].includes(site) && mayBeRewritten(headers))
+    const isLink = headers["sec-fetch-dest"] === "document";
+    if (isOriginRewritten(origin, host, site) && !(isLink && isLinkAllowed))
       return crossOrigin(
         "Requests from other websites are not allowed if a proxy rewrites their Origin.",
-        "To allow a website, forward that header unchanged, and add it with `--origin URL`.",
+        `To allow a website, forward that header unchanged${origins.length === 0 ? ", and add it with `--origin URL`" : ""}.`,
       );
-    if (isAllowedPage(origin, host)) return undefined;
     const page = normaliseOrigin(origin);
-    return page === "null"
-      ? crossOrigin(
-          "Requests from an opaque origin are not allowed.",
-          "To allow a page, serve it over HTTP without a sandbox, and add it with `--origin URL`.",
-        )
-      : crossOrigin(`The origin ${page} is not allowed. ${adviseOnOrigin(site)}`);
+    if (otherOrigins.has(page) || isOwnPage(origin, host)) return undefined;
+    if (page === "null")
+      return crossOrigin(
+        "Requests from an opaque origin are not allowed.",
+        site === "same-origin"
+          ? forwardOriginAdvice
+          : `${forwardOriginAdvice} To allow a page, serve it over HTTP without a sandbox, and add it with \`--origin URL\`.`,
+      );
+    // `--origin` is not enough for the server's own page, whose tunnel also needs its host name to
+    // be known. Browsers omit `Sec-Fetch-Site` over plain HTTP, and some with WebSockets.
+    const mayBeOwn = isLink || site === "" || site === "same-origin";
+    const advice = [
+      mayBeOwn && askForAddress(page),
+      site !== "same-origin" && "If it is another website, allow it with `--origin URL`.",
+    ].filter(Boolean);
+    return crossOrigin(
+      `The origin ${page} is not allowed. ${advice.join(" ")}`,
+      mayBeOwn ? orderAdvice : undefined,
+    );
   };
   const validateEmbedding = (headers: IncomingHttpHeaders): AccessError | undefined => {
     if (headers.origin !== undefined || !isEmbedded(headers)) return undefined;
@@ -169,25 +219,28 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     validate: (headers: IncomingHttpHeaders) =>
       countFirst(validateHost(headers), validateCrossSite(headers)),
     validatePageRequest: (headers: IncomingHttpHeaders) =>
-      countFirst(validateHost(headers, true), validateOrigin(headers)),
-    findPageOrigin(headers, statedPort) {
-      const { origin, host = "" } = headers;
-      if (origin === undefined) return void warn("web", missingOriginAdvice);
+      countFirst(validateHost(headers, true), validateOrigin(headers, true)),
+    findPageOrigin({ origin, host = "", "sec-fetch-site": site }, statedPort) {
+      if (origin === undefined || !URL.canParse(origin))
+        return void warn("web", missingOriginAdvice);
       const hasStatedPort = (url: URL): boolean => portOf(url) === statedPort;
-      if (URL.canParse(origin) && hasStatedPort(new URL(origin))) return new URL(origin);
-      // A proxy that rewrites `Origin` sets it to the address that it forwards to, like `Host`.
-      const candidates = matchesHost(origin, host) ? publicUrls : [];
-      const page = candidates.map((url) => new URL(url)).find(hasStatedPort);
-      if (page === undefined) warn("web", forwardedPortAdvice);
-      return page;
+      const sent = new URL(origin);
+      if (hasStatedPort(sent) && matchesHost(origin, host)) return sent;
+      // A proxy has changed one of the headers, or the page is another website's.
+      const isOwn = site === "same-origin" || isOwnPage(origin, host);
+      const listed = publicPages.filter(hasStatedPort);
+      const named = listed.filter((url) => matchesHost(url.origin, host));
+      const page = (isOwn ? [...named, sent, ...listed] : [sent]).find(hasStatedPort);
+      if (page !== undefined) return page;
+      const denial = `The origin ${sent.origin} may not use the recovery cookie.`;
+      const advice = `${denial} ${askForAddress(sent.origin)}`;
+      return void warn("web", listed.length === 0 ? forwardedPortAdvice : advice);
     },
     requestedHost({ host = "", origin = "" }, dialledHost) {
       // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always connects to
       // the server that served the page.
-      const isListed = publicOrigins.has(normaliseOrigin(origin));
       const requested =
-        dialledHost ??
-        (isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase());
+        dialledHost ?? (isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase());
       const parsed = parseHost(requested);
       return deps.isAddressUnknown || (parsed !== undefined && ownHosts.has(parsed.host))
         ? ok(requested)
@@ -196,27 +249,13 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
   };
 }
 
-/**
- * Names the option that allows a page. `--origin` is not enough for one of the server's own, whose
- * tunnel also needs its host name to be known.
- * @param site `Sec-Fetch-Site`, which browsers omit over plain HTTP, and some with WebSockets
- */
-function adviseOnOrigin(site: string | readonly string[]): string {
-  if (site === "same-origin") return "If it is this server's, add it with `--public-url URL`.";
-  if (site !== "") return "To allow that website, add it with `--origin URL`.";
-  return "Add it with `--public-url URL` if this server serves that page, and otherwise with `--origin URL`.";
-}
+const forwardOriginAdvice = "A proxy must forward the browser's Origin header.";
 
-const missingOriginAdvice =
-  "A request for the recovery cookie has no Origin header. A proxy must forward that header.";
+const missingOriginAdvice = `A request for the recovery cookie has no Origin header. ${forwardOriginAdvice}`;
 
 const forwardedPortAdvice =
   "A page was opened through a proxy that hides its address, such as the forwarded port of a " +
   "cloud editor. Pass the URL from the browser's address bar with `--public-url URL`.";
-
-/** Returns whether `Host` and `Origin` both name localhost, as port forwarding leaves them. */
-const mayBeRewritten = ({ host = "", origin = "" }: IncomingHttpHeaders): boolean =>
-  matchesHost(origin, host) && isLoopbackHost(parseHost(host)?.host ?? "");
 
 /**
  * Returns whether another website is loading the response as a subresource. Following a link is

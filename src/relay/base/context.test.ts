@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { limits } from "../base/limits.ts";
 import { createLog, createWarn, type LogFormat } from "./context.ts";
@@ -19,6 +20,24 @@ test("a JSON line has the time, the level, the service and the message", () => {
   expect(linesOf("json", false).map((line) => JSON.parse(line))).toEqual([
     { time: expect.any(String), level: "warn", service: "relay", message: "one\n\u001btwo" },
   ]);
+});
+
+test("no format writes a control character, and JSON keeps the text", () => {
+  const controls = [..."\0\u001b\u007f\u0085\u009b\u061c\u200f\u2028\u2029\u202e\u2066\u{e0041}"];
+  const unit = fc.oneof(
+    fc.constantFrom(...controls, "\ud800", "\\", '"', "é", "🦊"),
+    fc.string({ unit: "binary", maxLength: 1 }),
+  );
+  const check = (text: string): void => {
+    const lines: string[] = [];
+    const line = { level: "warn", service: "web", text } as const;
+    const error = Object.assign(new Error(), { stack: text });
+    createLog("json", false, (written) => lines.push(written))({ ...line, error });
+    createLog("text", false, (written) => lines.push(written))(line);
+    expect(lines.join()).not.toMatch(/[\p{C}\p{Zl}\p{Zp}\p{Bidi_Control}]/u);
+    expect(JSON.parse(lines[0] ?? "")).toMatchObject({ message: text, stack: text });
+  };
+  fc.assert(fc.property(fc.string({ unit }), check), { seed: 1, numRuns: 500 });
 });
 
 test("warnings are deduplicated and rate limited, and the next one reports how many were suppressed", () => {

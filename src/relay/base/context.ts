@@ -58,14 +58,16 @@ export const jsonLine = (
   { level, service, text, error }: LogLine,
   extraFields: object = {},
 ): string =>
-  JSON.stringify({
-    time: new Date().toISOString(),
-    level,
-    service,
-    message: text,
-    stack: stackOf(error),
-    ...extraFields,
-  });
+  escapeControls(
+    JSON.stringify({
+      time: new Date().toISOString(),
+      level,
+      service,
+      message: text,
+      stack: stackOf(error),
+      ...extraFields,
+    }),
+  );
 
 /**
  * Creates a log that passes formatted lines to `write`.
@@ -79,11 +81,23 @@ export function createLog(format: LogFormat, verbose: boolean, write: (line: str
 }
 
 /**
- * Replaces line breaks and control characters with spaces, to prevent log injection, and truncates
- * the text to 500 characters.
+ * Characters that can forge, hide or reorder output: C0 and C1 controls, DEL, line separators,
+ * direction marks and other invisible formatting, and code points without a standard meaning.
+ */
+const controls = /[\p{C}\p{Zl}\p{Zp}]/gu;
+
+/** Replaces control characters with their JSON escapes, so JSON text keeps its value. */
+export const escapeControls = (text: string, pattern: RegExp = controls): string =>
+  text.replace(pattern, (character) =>
+    character.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`),
+  );
+
+/**
+ * Replaces control characters and runs of white space with one space, to prevent log injection, and
+ * truncates the text to 500 characters.
  */
 export const toSingleLine = (text: string): string =>
-  text.replace(/[\p{C}\s]+/gu, " ").slice(0, 500);
+  text.replace(controls, " ").replace(/\s+/g, " ").slice(0, 500);
 
 /** Logs a warning with a rate limit. Use it for warnings that clients can trigger at will. */
 export type Warn = (service: string, text: string) => void;

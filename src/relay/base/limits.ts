@@ -49,6 +49,8 @@ export const limits = {
     statement: 3,
     /** A look-up of naras or of a stored secret, or the first request to an external address. */
     lookUp: 20,
+    /** Each KB of a gzipped mesh request beyond eight times its compressed size. */
+    expandedKilobyte: 20,
     /** One attempt to send a push notification, charged to the sender of the mail. */
     push: 50,
     /** Rendering a picture, or creating a link code. */

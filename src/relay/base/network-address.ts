@@ -13,13 +13,30 @@ export type IpRange = readonly [address: IpAddress, bits: number];
 
 /**
  * Parses a range like `10.0.0.0/8` or `fd00::/8`, or a single address. Returns undefined if
- * invalid.
+ * invalid. A range of IPv4-mapped or NAT64 addresses yields the IPv4 range, since only that can
+ * match.
  */
 export function parseIpRange(text: string): IpRange | undefined {
   const [, address = "", bits] = /^([0-9a-f.:]+)(?:\/(\d{1,3}))?$/i.exec(text) ?? [];
   const allBits = isIP(address) === 4 ? 32 : 128;
   const length = Number(bits ?? allBits);
-  return isIP(address) === 0 || length > allBits ? undefined : [ipaddr.parse(address), length];
+  const parsed = parseIp(address);
+  if (parsed === undefined || length > allBits) return undefined;
+  const ownLength = length - allBits + 8 * parsed.toByteArray().length;
+  return ownLength < 0 ? [ipaddr.parse(address), length] : [parsed, ownLength];
+}
+
+/**
+ * Returns an error if a range that an operator has typed has bits beyond its prefix. One lost digit,
+ * as in `203.0.113.5/2`, would otherwise cover a quarter of the internet.
+ */
+export function findRangeError(text: string): string | undefined {
+  const [address, bits] = parseIpRange(text) ?? [];
+  if (address === undefined) return undefined;
+  const family = address.kind() === "ipv4" ? ipaddr.IPv4 : ipaddr.IPv6;
+  const start = family.networkAddressFromCIDR(`${address}/${bits}`);
+  if (`${start}` === `${address}`) return undefined;
+  return `${text} has bits beyond its prefix, so it would cover all of ${start}/${bits}. Write that range if you mean it, or correct the prefix length`;
 }
 
 /** Parses several ranges, and skips invalid ones. */
@@ -113,5 +130,29 @@ export function parseAuthority(
  */
 export const hostOfUrl = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, "$1");
 
+/**
+ * Returns whether the text is an IP address in standard notation, or a host name. Resolvers and the
+ * URL parser read a name that ends in a number as some address: 192.168.1 as 192.168.0.1.
+ */
+export const isHost = (text: string): boolean =>
+  parseIp(text) !== undefined ||
+  (/^([\p{L}\p{N}_][\p{L}\p{M}\p{N}_-]*(\.|$))+$/u.test(text) &&
+    !/(^|\.)(\d+|0x[\da-f]*)\.?$|^(\d+\.){3}(?![a-z]{2,}$)[^.]*$/i.test(text));
+
+/** Returns whether a valid URL has a host that passes {@link isHost} as it is written. */
+export function hasCanonicalHost(url: string): boolean {
+  const host = hostOfUrl(new URL(url));
+  return isHost(host) && (isIP(host) !== 4 || url.split(/[/:@?#\s]/).includes(host));
+}
+
 export const isLoopbackHost = (host: string): boolean =>
   /(^|\.)localhost$/.test(host) || scopeOf(host) === "loopback";
+
+/** Matches single-label names, and top-level domains that public DNS does not resolve. */
+const privateName = /^[^.]+$|\.(localhost|local|lan|home|home\.arpa|internal|onion)$/;
+
+/** Returns whether an origin is on the internet, and not on a machine or in a private network. */
+export function isPublicOrigin(origin: string): boolean {
+  const host = hostOfUrl(new URL(origin));
+  return isIP(host) === 0 ? !privateName.test(host) : isPublic(host);
+}

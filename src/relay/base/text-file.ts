@@ -1,6 +1,6 @@
 /** Reads text files, and describes system errors for the operator. */
 
-import { readFileSync } from "node:fs";
+import { createReadStream, readFileSync } from "node:fs";
 import { getSystemErrorMap } from "node:util";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 
@@ -18,17 +18,54 @@ export function errorReason(error: unknown): string | undefined {
 }
 
 /**
- * Reads a UTF-8 file. The error has the form "cannot be read (reason)", so that the caller can put
- * the file's name in front of it.
+ * Reads a UTF-8 file, without its byte order mark. The error has a form such as "cannot be read
+ * (reason)", so that the caller can put the file's name in front of it.
  * @param ifMissing the text to return if the file does not exist. Without it, a missing file is an
  *   error
  */
 export function readTextFile(file: string, ifMissing?: string): Result<string> {
   try {
-    // Strip the byte order mark that some editors write.
-    return ok(readFileSync(file, "utf8").replace(/^\u{feff}/u, ""));
+    return ok(strictDecoder().decode(readFileSync(file)));
   } catch (error) {
     if (ifMissing !== undefined && errorCode(error) === "ENOENT") return ok(ifMissing);
-    return err(`cannot be read (${errorReason(error)})`);
+    return err(describeReadError(error));
   }
 }
+
+/** Returns the error that `readTextFile` would, for a file that may not fit in memory. */
+export async function checkTextFile(file: string): Promise<Result<void>> {
+  const decoder = strictDecoder();
+  try {
+    for await (const chunk of createReadStream(file)) decoder.decode(chunk, { stream: true });
+    decoder.decode();
+    return ok(undefined);
+  } catch (error) {
+    return err(describeReadError(error));
+  }
+}
+
+/**
+ * Like `readTextFile`, but replaces invalid bytes. It is for files that programs write, in which one
+ * bad record must not hide the others.
+ */
+export function readTextFileLossy(file: string): Result<string> {
+  try {
+    return ok(new TextDecoder().decode(readFileSync(file)));
+  } catch (error) {
+    return err(describeReadError(error));
+  }
+}
+
+/** Splits a text at the line endings of any system. */
+export const linesOf = (text: string): readonly string[] => text.split(/\r\n?|\n/);
+
+/** Names a character that may be invisible, such as `U+200B`. */
+export const formatCodePoint = (character: string): string =>
+  `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
+
+const strictDecoder = () => new TextDecoder("utf-8", { fatal: true });
+
+const describeReadError = (error: unknown): string =>
+  errorCode(error) === "ERR_ENCODING_INVALID_ENCODED_DATA"
+    ? "is not UTF-8 text. Save it with the encoding UTF-8"
+    : `cannot be read (${errorReason(error)})`;

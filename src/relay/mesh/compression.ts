@@ -7,12 +7,14 @@ import { err, ok } from "../../nara/base/result.ts";
 import {
   acceptEncodingGzip,
   contentEncodingGzip,
+  excessBytes,
   gzipLimits,
   hasField,
   withField,
 } from "../../tunnel/content-coding.ts";
 import type { ExchangeResult, SendRequest, TunnelResponse } from "../../tunnel/tunnel.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
+import { limits } from "../base/limits.ts";
 
 /** Higher levels save little on events, and take five times as long for the worst input. */
 const level = 4;
@@ -23,6 +25,8 @@ export function withCompression(route: SendRequest, clientIp: ClientIp): SendReq
     const body = decompress(gzipped);
     if (body === undefined) return err("failed");
     // The tunnel has charged only the compressed size.
+    const cost = (limits.cost.expandedKilobyte * excessBytes(gzipped, body)) / 1024;
+    if (!clientIp.mayRequest(cost)) return err("busy");
     const hold = clientIp.hold();
     try {
       const fits = hold(body.buffer.byteLength) && clientIp.hasSpareMemory();

@@ -12,6 +12,8 @@ import { interfaceAddresses } from "../admission/host-and-origin.ts";
 import type { RelayContext } from "../base/context.ts";
 import {
   type Authority,
+  findRangeError,
+  hasCanonicalHost,
   type IpRange,
   isInRanges,
   isPublic,
@@ -44,13 +46,15 @@ export function parseEgressList(text: string): Result<EgressList> {
   const ranges: IpRange[] = [];
   for (const entry of text.split(",").map((part) => part.trim())) {
     if (entry === "") continue;
+    const error = findRangeError(entry);
+    if (error !== undefined) return err(error);
     const range = parseIpRange(entry);
     if (range !== undefined) {
       ranges.push(range);
       continue;
     }
     const authority = /:\d{1,5}$/.test(entry) ? parseAuthority(entry.toLowerCase()) : undefined;
-    if (authority === undefined) {
+    if (authority === undefined || !hasCanonicalHost(`http://${entry}`)) {
       return err(`${JSON.stringify(entry.slice(0, 80))} is neither HOST:PORT nor a CIDR range`);
     }
     authorities.push(authority.text);

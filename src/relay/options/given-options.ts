@@ -3,20 +3,27 @@
  * configuration file or a program. Error messages never echo text that could be a secret.
  */
 
+import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { readTextFile } from "../base/text-file.ts";
-import { camelCase, commandOnlyOptions, type OptionRow, type OptionTable } from "./option-row.ts";
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import { readConfigEntries } from "./config-file.ts";
+import { type Environment, readEnvironment } from "./environment.ts";
+import { findPathResemblance, isSwitchWord } from "./near-misses.ts";
+import {
+  anyText,
+  camelCase,
+  commandOnlyOptions,
+  type OptionRow,
+  type OptionTable,
+} from "./option-row.ts";
 
 /** The raw value of an option, and where it came from. */
 interface GivenOption {
   readonly text: string;
   /**
    * The option as the operator wrote it, for messages: `--port`, `NARA_TAB_PORT` or `"port" in
-   * nara.json`.
+   * nara.json (line 2)`.
    */
   readonly label: string;
   /** Whether this value has overridden an earlier one on the command line. */
@@ -45,12 +52,15 @@ export function collectOptions(
 ): Result<GivenOptions> {
   const fromArguments = readArguments(syntax, args);
   if (!fromArguments.ok) return fromArguments;
-  const given = new Map([...readEnvironment(syntax.table, environment), ...fromArguments.value]);
+  const given: GivenOptions = new Map([
+    ...readEnvironment(syntax.table, environment),
+    ...fromArguments.value,
+  ]);
   const file = given.get("config")?.text;
-  const misplaced = [...given].find(([name, { text }]) =>
-    isContentForPath(syntax.table[name], text),
-  )?.[1];
-  if (misplaced !== undefined) return err(pathExpectedError(misplaced.label));
+  for (const [name, option] of given) {
+    const error = findPathError(syntax.table[name], option);
+    if (error !== undefined) return err(error);
+  }
   if (file === undefined || given.has("help") || given.has("version")) return ok(given);
   const fromFile = readConfigFile(syntax, file);
   return fromFile.ok ? ok(new Map([...fromFile.value, ...given])) : fromFile;
@@ -72,9 +82,6 @@ export function normaliseArguments(args: readonly string[]): readonly string[] {
 export const usage = (name: string, { value }: OptionRow): string =>
   value === undefined ? `--${name}` : `--${name} ${value}`;
 
-export const variableOf = (name: string): string =>
-  `NARA_TAB_${name.toUpperCase().replaceAll("-", "_")}`;
-
 /** Returns the option types for `parseArgs`, which must know which options take a value. */
 export const argumentTypesOf = (table: OptionTable) =>
   Object.fromEntries(
@@ -85,29 +92,51 @@ export const argumentTypesOf = (table: OptionTable) =>
   );
 
 /**
- * Returns whether a path option was given something like a PEM key, a URL or JSON. Such a value
- * must be rejected early, because file errors print the path and would leak it.
+ * Returns an error message if a path option was given something that is probably not a path. As far
+ * as a path exists, it is taken literally.
+ * @param configFile the file that the value is from, if any
  */
-const isContentForPath = (row: OptionRow | undefined, text: string): boolean =>
-  row?.isPath === true && /\n|-----BEGIN|:\/\/|^\s*\{/.test(text);
-const pathExpectedError = (label: string): string =>
-  `${label} must be the path of a file or folder`;
-
-function readEnvironment(table: OptionTable, environment: Environment): GivenOptions {
-  const given = new Map<string, GivenOption>();
-  if (environment.PORT) given.set("port", { text: environment.PORT, label: "PORT" });
-  for (const [name] of Object.entries(table)) {
-    // Skip NARA_TAB_VERSION, which images and deployments often set for their own purposes.
-    if (name === "version") continue;
-    const label = variableOf(name);
-    const text = environment[label] ?? "";
-    // Ignore the service links that Kubernetes and Docker inject, such as
-    // NARA_TAB_PORT=tcp://10.43.0.7:8080.
-    const isServiceLink = label.endsWith("_PORT") && /^(tcp|udp|sctp):\/\//.test(text);
-    if (text !== "" && !isServiceLink) given.set(name, { text, label });
+function findPathError(
+  row: OptionRow | undefined,
+  { text, label }: GivenOption,
+  configFile?: string,
+): string | undefined {
+  if (row?.pathKind === undefined || isOff(row, text)) return undefined;
+  const expected = `${label} must be the path of a ${row.pathKind}${row.allowsOff ? ", or off" : ""}`;
+  // A PEM key, a URL or JSON may hold a secret, which an error about the file would print.
+  if (/\n.|-----BEGIN|:\/\/|^\s*\{/s.test(text))
+    return `${expected}, not a URL or a file's content`;
+  for (const path of pathsOf(row, text)) {
+    if (path.trim() === "") return `${expected}, but its value is empty`;
+    // A folder of this name proves nothing, because the same mistake may have created it.
+    if (isSwitchWord(path)) {
+      const advice = row.keywordAdvice ?? "To use no file, omit the option";
+      return `${expected}, but ${quoted(path)} looks like a keyword. ${advice}. If it is a path, write ./${path}`;
+    }
+    const cause = findPathResemblance(withoutExistingPart(path, folderOf(configFile)));
+    if (cause === undefined) continue;
+    const isEscape = configFile !== undefined && /\p{Cc}/u.test(path);
+    return `${expected}, but its value ${cause}. ${isEscape ? "In JSON, write a backslash as \\\\" : `If the path is right, create that ${row.pathKind} first`}`;
   }
-  return given;
+  return undefined;
 }
+
+/** Replaces the start of a path with a slash, as far as it exists. */
+function withoutExistingPart(path: string, folder: string): string {
+  if (existsSync(resolve(folder, path))) return "/";
+  const parent = dirname(path);
+  if (parent === "." || parent === path) return path;
+  return withoutExistingPart(parent, folder) + path.slice(parent.length);
+}
+
+/** Returns the base of relative paths. */
+const folderOf = (configFile = "."): string => dirname(configFile);
+
+const isOff = ({ allowsOff }: OptionRow, text: string): boolean =>
+  allowsOff === true && text === "off";
+
+const pathsOf = ({ isList }: OptionRow, text: string): readonly string[] =>
+  isList ? text.split(",").flatMap((path) => path.trim() || []) : [text];
 
 function readArguments(
   { table, unknownOption }: OptionSyntax,
@@ -161,25 +190,19 @@ function readConfigFile(
   { table, unknownOption }: OptionSyntax,
   file: string,
 ): Result<GivenOptions> {
-  const source = readTextFile(file);
-  if (!source.ok) return err(`configuration file ${file} ${source.error}`);
-  let content: unknown;
-  try {
-    content = JSON.parse(source.value);
-  } catch (error) {
-    return err(`configuration file ${file} is not valid JSON${lineOfError(error, source.value)}`);
-  }
-  if (typeof content !== "object" || content === null || Array.isArray(content)) {
-    return err(`configuration file ${file} must contain an object like {"port": 8080}`);
-  }
+  const entries = readConfigEntries(file);
+  if (!entries.ok) return err(`configuration file ${file} ${entries.error}`);
   const given = new Map<string, GivenOption>();
-  for (const [name, value] of Object.entries(content)) {
-    const label = `${quoted(name)} in ${file}`;
+  const lines = new Map<string, number>();
+  for (const { key: name, value, source, line } of entries.value) {
+    const label = `${quoted(name)} in ${file} (line ${line})`;
     const row = rowOf(table, name);
-    if (row === undefined || isCommandOnly(name)) {
-      return err(unknownOption(label));
-    }
-    const text = readValue(row, value, label, dirname(file));
+    if (row === undefined || isCommandOnly(name)) return err(unknownOption(label));
+    if (lines.has(name)) return err(`${label} is already set in line ${lines.get(name)}`);
+    lines.set(name, line);
+    // A password such as 1.50 or 12345678901234567890 would change on its way through a number.
+    const keepsSourceText = typeof value === "number" && row.schema === anyText;
+    const text = readValue(row, keepsSourceText ? source : value, label, file);
     if (!text.ok) return text;
     if (text.value !== undefined) given.set(name, { text: text.value, label });
   }
@@ -197,7 +220,7 @@ export function readProgramOptions(table: OptionTable, options: object): Result<
     const label = quoted(key);
     if (row === undefined || isCommandOnly(name)) return err(`${label} is not a known option`);
     if (value === undefined) continue;
-    const text = readValue(row, value, label, ".");
+    const text = readValue(row, value, label);
     if (!text.ok) return text;
     if (text.value !== undefined) given.set(name, { text: text.value, label });
   }
@@ -208,38 +231,33 @@ const isCommandOnly = (name: string): boolean => commandOnlyOptions.some((other)
 
 /**
  * Converts a JSON value to its command-line form, which is undefined for a disabled flag.
- * @param folder the base of relative paths
+ * @param configFile the file that the value is from, if any
  */
 function readValue(
   row: OptionRow,
   value: unknown,
   label: string,
-  folder: string,
+  configFile?: string,
 ): Result<string | undefined> {
   if (value === false && row.value === undefined) return ok(undefined);
   const text = textOfValue(row, value);
   if (text === undefined) return err(`${label} must be ${expectedType(row)}`);
-  if (isContentForPath(row, text)) return err(pathExpectedError(label));
-  if (!row.isPath || text === "off") return ok(text);
-  const paths = row.isList ? text.split(",").flatMap((path) => path.trim() || []) : [text];
-  return ok(paths.map((path) => resolve(folder, path)).join(","));
-}
-
-/**
- * Returns a suffix such as ` (line 3)`, or "" if the error has no position. The message of
- * `JSON.parse` is not shown, because it may quote a password.
- */
-function lineOfError(error: unknown, source: string): string {
-  const [, position] = / at position (\d+)/.exec(String(error)) ?? [];
-  if (position === undefined) return "";
-  return ` (line ${source.slice(0, Number(position)).split("\n").length})`;
+  const error = findPathError(row, { text, label }, configFile);
+  if (error !== undefined) return err(error);
+  if (row.pathKind === undefined || isOff(row, text)) return ok(text);
+  return ok(
+    pathsOf(row, text)
+      .map((path) => resolve(folderOf(configFile), path))
+      .join(","),
+  );
 }
 
 /** Returns undefined if the value has the wrong type. */
 function textOfValue({ value, isList }: OptionRow, given: unknown): string | undefined {
   if (value === undefined) return given === true ? "on" : undefined;
   if (typeof given === "number") return String(given);
-  if (isList && Array.isArray(given)) return given.join(",");
+  if (isList && Array.isArray(given))
+    return given.every((item) => typeof item === "string") ? given.join(",") : undefined;
   return typeof given === "string" ? given : undefined;
 }
 

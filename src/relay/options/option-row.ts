@@ -2,6 +2,7 @@
 
 import * as v from "valibot";
 import type { Result } from "../../nara/base/result.ts";
+import { hasCanonicalHost } from "../base/network-address.ts";
 
 export interface OptionRow {
   /** The placeholder for the value in `--help`, such as `FILE`. Undefined for a boolean flag. */
@@ -20,8 +21,12 @@ export interface OptionRow {
   readonly conflictsWith?: readonly string[];
   /** Whether the option can be repeated. Its values are then joined with commas. */
   readonly isList?: true;
-  /** Whether the value is the path of a file or folder. */
-  readonly isPath?: true;
+  /** What the value names, if it is a path. */
+  readonly pathKind?: "file" | "folder";
+  /** Whether `off` is valid in place of the path. */
+  readonly allowsOff?: true;
+  /** Advice for an operator who gives a keyword such as `off` in place of the path. */
+  readonly keywordAdvice?: string;
   /** Whether a valid value may contain "@". The errors of its schema must not echo the value. */
   readonly allowsAtSign?: true;
   /** Whether the value must never be printed. */
@@ -54,7 +59,7 @@ export const wholeNumber = (min: number, max: number, alternative = "") => {
   const message = `must be an integer from ${min} to ${max}${alternative}`;
   return v.pipe(
     v.string(),
-    v.regex(/^\d{1,7}$/, message),
+    v.regex(/^\d+$/, message),
     v.transform(Number),
     v.minValue(min, message),
     v.maxValue(max, message),
@@ -73,6 +78,10 @@ export const anyText = v.string();
 export const switchedOff = v.pipe(v.string(), v.regex(/^(0|false|no|off)$/i));
 export const onOrOff = v.pipe(
   v.string(),
+  v.check(
+    (text) => /^(1|true|yes|on)$/i.test(text) || v.is(switchedOff, text),
+    "must be true, yes, on or 1, or false, no, off or 0",
+  ),
   v.transform((text) => !v.is(switchedOff, text)),
 );
 
@@ -86,7 +95,10 @@ export const listOf = <Item>(
     v.array(item),
   );
 /** Matches a comma only if a URL scheme follows, because a password in a URL may contain commas. */
-export const beforeUrl = /,(?=\s*[a-z]+:\/\/)/;
+export const beforeUrl = /,(?=\s*[a-z]+:\/\/)/i;
+
+export const invalidHostError =
+  "each address needs its own scheme, and one host name or complete IP address";
 
 /** A URL without a path, normalised to the form of the `Origin` header. */
 const origin = v.pipe(
@@ -95,6 +107,7 @@ const origin = v.pipe(
     const url = /^https?:/i.test(text) && URL.canParse(text) ? new URL(text) : undefined;
     return url !== undefined && url.href === `${url.origin}/`;
   }, "must be a URL without a path, such as https://nara.example"),
+  v.check(hasCanonicalHost, "must name one host or a complete IP address, without wildcards"),
   v.transform((text) => new URL(text).origin),
 );
 export const origins = listOf(origin);

@@ -6,16 +6,21 @@ import { err, ok } from "../../nara/base/result.ts";
 import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import { logFormats } from "../base/context.ts";
 import {
+  findRangeError,
+  hasCanonicalHost,
+  isHost,
   loopbackRanges,
   parseAuthority,
   parseIpRanges,
   privateRanges,
 } from "../base/network-address.ts";
 import { parseEgressList } from "../mesh/egress-policy.ts";
+import { isSwitchWord } from "./near-misses.ts";
 import {
   anyText,
   beforeUrl,
   highestPort,
+  invalidHostError,
   listOf,
   type OptionTable,
   onOrOff,
@@ -27,9 +32,23 @@ import {
 
 const namedNetworks = new Map(Object.entries({ loopback: loopbackRanges, private: privateRanges }));
 const networks = parsedBy((text) => {
+  const rangeError = findRangeError(text);
+  if (rangeError !== undefined) return err(rangeError);
   const ranges = namedNetworks.get(text) ?? parseIpRanges(text);
   const error = `${JSON.stringify(text.slice(0, 80))} is not an IP address, a CIDR range, loopback or private`;
   return ranges.length === 0 ? err(error) : ok(ranges);
+});
+
+const isHostOption = (text: string): boolean => isHost(text) && !isSwitchWord(text);
+
+const plazaUrl = parsedBy((text) => {
+  const parsed = parsePlazaUrl(text);
+  if (!parsed.ok) return parsed;
+  const { scheme } = parsed.value;
+  const written = text.slice(text.lastIndexOf("@") + 1).replace(/^\w+:\/\//, "");
+  if (scheme.startsWith("mqtt") && /[/?#]./.test(written))
+    return err("an MQTT address ends with HOST or HOST:PORT. Only ws:// and wss:// take a path");
+  return hasCanonicalHost(`${scheme}://${written}`) ? parsed : err(invalidHostError);
 });
 
 /** Go naras cannot ping an address with a colon, which rules out IPv6 addresses. */
@@ -38,7 +57,8 @@ const meshHost = v.pipe(
   v.toLowerCase(),
   // A mesh address has at most 255 characters, including a label of 63 and the port.
   v.check(
-    (text) => /^[a-z0-9.-]{1,180}$/.test(text) && parseAuthority(text)?.host === text,
+    (text) =>
+      /^[a-z0-9.-]{1,180}$/.test(text) && parseAuthority(text)?.host === text && isHostOption(text),
     "must be an IPv4 address or a host name, without a port",
   ),
   v.notValue("0.0.0.0", "must be the address at which other naras reach this machine"),
@@ -58,10 +78,7 @@ export const relayOptionTable = {
     platformDefault: "0.0.0.0",
     help: "IP address or host name to bind to",
     summary: "address to bind to",
-    schema: v.pipe(
-      v.string(),
-      v.regex(/^[\p{L}\p{N}.:_-]+$/u, "must be an IP address or a host name"),
-    ),
+    schema: v.pipe(v.string(), v.check(isHostOption, "must be an IP address or a host name")),
   },
   lan: {
     conflictsWith: ["host"],
@@ -75,7 +92,7 @@ export const relayOptionTable = {
     help: "TLS certificate chain in PEM format; enables HTTPS on --port",
     summary: "certificate chain (PEM); enables HTTPS",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "tls-key": {
     requires: "tls-cert",
@@ -83,7 +100,7 @@ export const relayOptionTable = {
     help: "TLS private key in PEM format",
     summary: "private key (PEM)",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "public-url": {
     value: "URL",
@@ -120,7 +137,7 @@ export const relayOptionTable = {
     isList: true,
     help: "external MQTT broker to use instead of the built-in one (mqtt or tcp; mqtts, tls or ssl; ws; wss); comma-separated for failover",
     summary: "external MQTT broker (default: built in)",
-    schema: listOf(parsedBy(parsePlazaUrl), beforeUrl),
+    schema: listOf(plazaUrl, beforeUrl),
   },
   "plaza-user": {
     requires: "plaza",
@@ -173,7 +190,7 @@ export const relayOptionTable = {
   },
   config: {
     selectsData: true,
-    isPath: true,
+    pathKind: "file",
     value: "FILE",
     help: 'JSON configuration file, such as {"port": 8080, "verbose": true}',
     summary: "JSON file with options",

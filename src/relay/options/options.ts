@@ -12,7 +12,7 @@ import {
   tailnetRanges,
 } from "../base/network-address.ts";
 import type { RelayEndpoint } from "../mesh/addresses.ts";
-import type { Environment } from "./given-options.ts";
+import type { Environment } from "./environment.ts";
 import type { OptionValues } from "./option-row.ts";
 import { relayOptionTable } from "./option-table.ts";
 import {

@@ -4,9 +4,9 @@ import type { NetworkInterfaceInfo } from "node:os";
 import * as v from "valibot";
 import { version } from "../../../package.json";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { checkVariableNames, type Environment } from "./environment.ts";
 import {
   collectOptions,
-  type Environment,
   type GivenOptions,
   type OptionSyntax,
   quoted,
@@ -64,9 +64,12 @@ export function parseCommand<Table extends OptionTable, Parsed>(
   if (isSwitchedOn(given.value, "help"))
     return ok({ type: "print", text: parser.helpText(), isHelp: true });
   if (isSwitchedOn(given.value, "version")) return ok({ type: "print", text: version });
+  const unknown = checkVariableNames(parser.table, environment);
+  if (!unknown.ok) return unknown;
   const options = parser.combine(given.value, values.value, { addresses, isOnPlatform });
   if (!options.ok) return options;
-  return ok({ type: "run", options: options.value, warnings: [...warningsAbout(given.value)] });
+  const warnings = [...unknown.value, ...warningsAbout(given.value)];
+  return ok({ type: "run", options: options.value, warnings });
 }
 
 const isSwitchedOn = (given: GivenOptions, name: string): boolean =>

@@ -19,3 +19,8 @@ test.each([
 ])("the launcher is %s in %o", (launcher, environment) => {
   expect(findLauncher(environment, resolve("nara-tab"))).toBe(launcher);
 });
+
+test("after npx with a Git URL, the launcher is the cached file, because the name is not on npm", () => {
+  const script = resolve("../.npm/_npx/1f2e/node_modules/.bin/nara-tab");
+  expect(findLauncher(inScript("npx", "npm"), script)).toMatch(/^node .*_npx/);
+});

@@ -10,9 +10,10 @@
  * | `nara-tab repair` | run another command, on the same data | `npm start -- repair --data-dir db` |
  */
 
-import { basename, delimiter, dirname, relative } from "node:path";
+import { basename, delimiter, dirname, relative, sep } from "node:path";
 import { parseArgs } from "node:util";
-import { argumentTypesOf, type Environment, variableOf } from "../options/given-options.ts";
+import { type Environment, variableOf } from "../options/environment.ts";
+import { argumentTypesOf } from "../options/given-options.ts";
 import type { OptionRow, OptionTable } from "../options/option-row.ts";
 
 /** How the program was started. */
@@ -41,7 +42,8 @@ export function findLauncher(environment: Environment, script: string): string {
     npm_config_user_agent: agent = "npm",
     PATH = "",
   } = environment;
-  if (event === "npx") return "npx nara-tab";
+  // If npx has fetched the package into its cache, the bare name would ask the registry instead.
+  if (event === "npx" && !script.split(sep).includes("_npx")) return "npx nara-tab";
   if (environment.npm_package_name === "nara-tab" && (event === "start" || event === "dev")) {
     const [manager] = agent.split("/");
     const command = `${manager} ${event === "start" ? "start" : "run dev"}`;

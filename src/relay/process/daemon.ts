@@ -65,7 +65,11 @@ export function exitWithError(ports: CommandPorts, error: string): void {
 /** Creates the log that the options select, and writes the warnings about them to it. */
 export function openLog(ports: CommandPorts, { options, warnings }: RunRequest<RelayOptions>): Log {
   const write = createLog(options.logFormat, options.verbose, ports.printError);
-  const lists = { "public-url": options.publicUrl, origin: options.origin };
+  const lists = {
+    "public-url": options.publicUrl,
+    origin: options.origin,
+    "trust-proxy": options.trustProxy.map((range) => range.join("/")),
+  };
   const log: Log = (line) => write({ ...line, text: ports.completeAdvice(line.text, lists) });
   for (const text of warnings) log({ level: "warn", service: "options", text });
   return log;

@@ -4,62 +4,66 @@
  * cluster shares, and this server's blocklist file.
  */
 
-import { unwatchFile, watchFile } from "node:fs";
+import { lstatSync } from "node:fs";
+import { stat } from "node:fs/promises";
 import pLimit from "p-limit";
-import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Log } from "../../nara/base/ports.ts";
-import { keySchema } from "../../nara/base/schemas.ts";
-import { isValidPeerName } from "../../nara/identity/names.ts";
+import type { Clock, Log } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
-import {
-  type IpRange,
-  isInRanges,
-  parseIpRange,
-  parseIpRanges,
-} from "../../relay/base/network-address.ts";
-import { readTextFile } from "../../relay/base/text-file.ts";
+import { type IpRange, isInRanges, parseIpRanges } from "../../relay/base/network-address.ts";
+import { linesOf, readTextFile } from "../../relay/base/text-file.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { ignoreStoreError } from "../store/failures.ts";
+import { readAppearance } from "../store/records.ts";
 import type { Store } from "../store/store.ts";
+import { createOwnerLookUp } from "../store/stored-signers.ts";
 import { tables } from "../store/tables.ts";
+import { classifyTarget, parseTarget, withoutNamePrefix } from "./block-target.ts";
 
 /** An empty message on this subject makes all servers reload the table. */
 export const blocksChangedSubject = "blocks changed";
 /** Bus messages can be lost, so the table is also polled. */
 const pollIntervalMs = 60_000;
 
-/**
- * Marks an entry as a name, because a nara's name can look like an IPv4 address or a command-line
- * option.
- */
-const namePrefix = "name:";
+/** A file that is not a blocklist at all must not flood the log. */
+const maxMessages = 10;
 
-export const withoutNamePrefix = (text: string): string =>
-  text.startsWith(namePrefix) ? text.slice(namePrefix.length) : text;
+export const unknownNameNotice = "The server does not know this name. Check the spelling.";
 
-/** Formats a name for commands and lists, with the `name:` prefix only if it would be ambiguous. */
-export const formatName = (name: string): string =>
-  name.startsWith("-") || parseIpRange(name) !== undefined ? namePrefix + name : name;
+interface BlocklistDeps {
+  readonly store: Store;
+  readonly bus: Bus;
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly log: Log;
+}
 
-/** Returns the type of a blocklist entry, or undefined if the entry is invalid. */
-export function classifyBlock(text: string): "address" | "key" | "name" | undefined {
-  if (parseIpRange(text) !== undefined) return "address";
-  if (v.is(keySchema, text)) return "key";
-  return isValidPeerName(withoutNamePrefix(text)) ? "name" : undefined;
+interface FileOptions {
+  /** The path of the file. */
+  readonly blocklist: string | undefined;
+  readonly isBlocklistRequired: boolean;
 }
 
 /**
- * Loads the blocklist, and watches the table and the file for changes.
- * @param options.blocklist the path of the file, which need not exist
+ * Loads the blocklist, and watches the table and the file for changes. Returns an error if the file
+ * cannot be read or has an invalid line. If that happens later, no block is lifted until the file is
+ * valid again.
  */
 export async function openBlocklist(
-  { store, bus, log }: { readonly store: Store; readonly bus: Bus; readonly log: Log },
-  options: { readonly blocklist: string | undefined; readonly contact: string | undefined },
-): Promise<Blocklist & { stop(): void }> {
-  const changes = createListeners<void>();
+  { store, bus, clock, log }: BlocklistDeps,
+  options: FileOptions & { readonly contact: string | undefined },
+): Promise<Result<Blocklist & { stop(): void }>> {
+  const initial = readBlocklistFile(options);
+  if (!initial.ok) return initial;
   const warn = (text: string): void => log({ level: "warn", service: "blocklist", text });
+  const [firstError, ...otherErrors] = initial.value.errors;
+  // A startup error is one short line.
+  for (const text of otherErrors) warn(text);
+  if (firstError !== undefined)
+    return err(firstError + (otherErrors.length > 0 ? ". The log names more invalid lines" : ""));
+
+  const changes = createListeners<void>();
   const lists: Record<"table" | "file", readonly string[]> = { table: [], file: [] };
   let naras = new Set<string>();
   let ranges: readonly IpRange[] = [];
@@ -69,7 +73,7 @@ export async function openBlocklist(
     lists[origin] = entries;
     const all = [...lists.table, ...lists.file];
     naras = new Set(
-      all.filter((entry) => classifyBlock(entry) !== "address").map(withoutNamePrefix),
+      all.filter((entry) => classifyTarget(entry) !== "address").map(withoutNamePrefix),
     );
     ranges = parseIpRanges(...all);
     warn(`blocked names and keys: ${naras.size}, blocked networks: ${ranges.length}`);
@@ -85,17 +89,47 @@ export async function openBlocklist(
   const subscription = bus.subscribe(blocksChangedSubject, reload);
   await subscription.ready;
   await loadTable();
-  const polling = setInterval(() => store.outage() === undefined && reload(), pollIntervalMs);
 
   const file = options.blocklist;
-  const loadFile = (): void => {
-    const entries = file === undefined ? undefined : readBlocklistFile(file, warn);
-    if (entries !== undefined) update("file", entries);
+  let isStopped = false;
+  /** A mistyped name is still a valid one, so the only sign of a typo is that nobody has it. */
+  const reportUnknownNames = async (targets: readonly (readonly [string, number])[]) => {
+    const findOwner = createOwnerLookUp(store, clock);
+    const notices: string[] = [];
+    for (const [target, line] of targets) {
+      if (isStopped) return;
+      if (classifyTarget(target) !== "name") continue;
+      const name = withoutNamePrefix(target);
+      if (((await findOwner(name)) ?? (await readAppearance(store, name))) === undefined)
+        notices.push(`blocklist ${file}, line ${line}: blocked ${target}. ${unknownNameNotice}`);
+    }
+    for (const notice of abridge(notices, file)) warn(notice);
   };
-  loadFile();
-  if (file !== undefined) watchFile(file, { interval: 1000 }, loadFile);
 
-  return {
+  let lastErrors: readonly string[] = [];
+  const applyFile = (read: Result<BlocklistFile>): void => {
+    const { targets, errors }: BlocklistFile = read.ok
+      ? read.value
+      : { targets: new Map(), errors: [read.error] };
+    for (const text of errors.filter((text) => !lastErrors.includes(text)))
+      warn(`${text}. Until this is fixed, no block is lifted, and the server cannot restart`);
+    lastErrors = errors;
+    const before = new Set(lists.file);
+    update("file", [...new Set([...(errors.length > 0 ? before : []), ...targets.keys()])]);
+    reportUnknownNames([...targets].filter(([target]) => !before.has(target))).catch(
+      ignoreStoreError,
+    );
+  };
+  applyFile(initial);
+  const loadFile = (): void => applyFile(readBlocklistFile(options));
+  const stopWatching = file === undefined ? undefined : watch(file, loadFile);
+  const polling = setInterval(() => {
+    if (store.outage() === undefined) reload();
+    // A read can fail for a reason that ends without a change to the file.
+    if (lastErrors.length > 0) loadFile();
+  }, pollIntervalMs);
+
+  return ok({
     hasNara: (...namesOrKeys: readonly string[]) =>
       namesOrKeys.some((nameOrKey) => naras.has(nameOrKey)),
     hasAddress: (address: string) => isInRanges(address, ranges),
@@ -104,24 +138,75 @@ export async function openBlocklist(
     stop() {
       subscription.cancel();
       clearInterval(polling);
-      if (file !== undefined) unwatchFile(file, loadFile);
+      stopWatching?.();
+      isStopped = true;
     },
+  });
+}
+
+/**
+ * Calls `onChange` after a second, and then whenever the file has changed. `watchFile` would miss a
+ * change before its first reading, which it takes in the background. Returns a function that stops.
+ */
+function watch(file: string, onChange: () => void): () => void {
+  let seen: string | undefined;
+  let isStopped = false;
+  const timer = setTimeout(async () => {
+    const version = await stat(file).then(
+      ({ ino, size, mtimeMs, ctimeMs }) => [ino, size, mtimeMs, ctimeMs].join(),
+      () => "missing",
+    );
+    if (isStopped) return;
+    if (version !== seen) onChange();
+    seen = version;
+    timer.refresh();
+  }, 1000);
+  return () => {
+    isStopped = true;
+    clearTimeout(timer);
   };
 }
 
-/** Returns the valid entries of a blocklist file, or undefined if it exists but cannot be read. */
-export function readBlocklistFile(
-  file: string,
-  warn: (text: string) => void,
-): string[] | undefined {
-  const text = readTextFile(file, "");
-  if (!text.ok)
-    return void warn(`${file} ${text.error}, so the previous blocklist remains in effect`);
-  return text.value.split("\n").flatMap((line, index) => {
+const abridge = (messages: readonly string[], file: string | undefined): readonly string[] =>
+  messages.length <= maxMessages
+    ? messages
+    : [
+        ...messages.slice(0, maxMessages),
+        `blocklist ${file}: and ${messages.length - maxMessages} more`,
+      ];
+
+interface BlocklistFile {
+  /** The valid entries, in their stored form, with their line numbers. */
+  readonly targets: ReadonlyMap<string, number>;
+  /** A message for each of the first invalid lines, and one that counts the rest. */
+  readonly errors: readonly string[];
+}
+
+/** Reads the blocklist file. Only the default file, in the data folder, may be absent. */
+export function readBlocklistFile({
+  blocklist: file,
+  isBlocklistRequired,
+}: FileOptions): Result<BlocklistFile> {
+  if (file === undefined) return ok({ targets: new Map(), errors: [] });
+  const text = readTextFile(file, isBlocklistRequired || isLink(file) ? undefined : "");
+  if (!text.ok) return err(`blocklist ${file} ${text.error}`);
+  const targets = new Map<string, number>();
+  const errors: string[] = [];
+  for (const [index, line] of linesOf(text.value).entries()) {
     const entry = line.replace(/#.*/, "").trim();
-    if (classifyBlock(entry) !== undefined) return entry;
-    if (entry !== "")
-      warn(`${file}, line ${index + 1}: not a name, public key, IP address or CIDR`);
-    return [];
-  });
+    if (entry === "") continue;
+    const target = parseTarget(entry);
+    if (target.ok) targets.set(target.value, index + 1);
+    else errors.push(`blocklist ${file}, line ${index + 1}: ${target.error}`);
+  }
+  return ok({ targets, errors: abridge(errors, file) });
+}
+
+/** A link to a missing file is a blocklist that cannot be read, not an absent one. */
+function isLink(file: string): boolean {
+  try {
+    return lstatSync(file).isSymbolicLink();
+  } catch {
+    return false;
+  }
 }

@@ -110,7 +110,7 @@ export function describeCommands(): string {
   return [
     "Administration commands:",
     "  They work whether or not the server is running. Pass the server's --data-dir",
-    "  or --nats, and its --souls and --max-users, if any.",
+    "  or --nats, and its --souls, --blocklist and --max-users, if any.",
     "",
     ...commands.map(([name, command]) => formatHelpEntry(usage(name, command), command.help)),
   ].join("\n");

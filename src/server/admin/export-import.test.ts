@@ -4,17 +4,20 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
+import { forEachFault, withFaults } from "../../../tests/support/faulty-store.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { err } from "../../nara/base/result.ts";
 import { dayMs } from "../../relay/base/limits.ts";
+import { erasedMarker } from "../../shared/server-contract.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
+import { eraseNara } from "../erasure/erase.ts";
 import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";
 import { currentFormat, ensureFormat, writeFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { formatSouls, openVillageSouls } from "../store/records.ts";
-import type { Store } from "../store/store.ts";
+import { encodeJson, type Store } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
 import { tables } from "../store/tables.ts";
 import { expectMode } from "../testing/platform.ts";
@@ -66,6 +69,16 @@ test("every table except leases is transferred, and only the file's owner can re
   expect((await importInto(target)).ok).toBe(true);
   for (const spec of exportedTables) expect(await target.table(spec).get(key)).toEqual(value);
   expect(await target.table(tables.leases).list("")).toEqual([]);
+});
+
+test("an imported mailbox is marked as restored, and is otherwise unchanged", async () => {
+  const { source, target, exportFrom, importInto } = setUp();
+  const mailbox = { name: "ana", month: 7, mailbox: { senders: ["ben"], muted: [], tickets: [] } };
+  await source.table(tables.mailboxes).put("key", encodeJson(mailbox));
+  await exportFrom(source);
+  await importInto(target);
+  const imported = await target.table(tables.mailboxes).get("key");
+  expect(imported).toEqual(encodeJson({ ...mailbox, is_restored: true }));
 });
 
 test("the entries of the blocklist file are imported as blocks", async () => {
@@ -178,6 +191,43 @@ test("no server starts after an import that ran out of storage, and the import c
   expect(await target.table(tables.mail).get("alice")).toEqual(value);
 });
 
+test("--replace keeps the erasures and blocks of the replaced data, wherever it is interrupted", () =>
+  forEachFault(async (fault) => {
+    const { source, target, clock, exportFrom, importInto } = setUp();
+    const [alice, bob] = ["alice-key", "bob-key"];
+    for (const store of [source, target])
+      for (const [name, publicKey] of Object.entries({ alice, bob })) {
+        await store.table(tables.names).put(name, bytesOf(publicKey));
+        await store.table(tables.segments).put(`${publicKey} 1`, value);
+        await store.table(tables.stashes).put(`resident ${name}`, encodeJson({ name, publicKey }));
+      }
+    await source.table(tables.blocks).put("earlier", value);
+    await exportFrom(source);
+    await target.table(tables.blocks).put("later", value);
+    const bus = { request: async () => err("no-responders" as const) };
+    await eraseNara({ store: target, bus, clock }, { name: "alice", publicKey: alice });
+    const erasures = await target.table(tables.erasures).list("");
+
+    const faulty = withFaults(target);
+    const first = await faulty.during(fault, () => importInto(faulty, "replace"));
+    if (!first.ok) expect((await importInto(target, "replace")).ok).toBe(true);
+
+    expect(await target.table(tables.erasures).list("")).toEqual(erasures);
+    expect((await target.table(tables.blocks).list("")).toSorted()).toEqual(["earlier", "later"]);
+    expect(await target.table(tables.names).list("")).toEqual(["bob"]);
+    expect(await target.table(tables.segments).list("")).toEqual([`${bob} 1`]);
+    expect(await target.table(tables.stashes).list("")).toEqual(["resident bob"]);
+  }));
+
+test("--replace keeps the mark that a recovery key belonged to an erased nara", async () => {
+  const { source, target, exportFrom, importInto } = setUp();
+  await exportFrom(source);
+  await target.table(tables.recovery).put("erased", bytesOf(erasedMarker));
+  await target.table(tables.recovery).put("alive", value);
+  await importInto(target, "replace");
+  expect(await target.table(tables.recovery).list("")).toEqual(["erased"]);
+});
+
 test("--replace rolls back data of a newer version", async () => {
   const { source, target, exportFrom, importInto } = setUp();
   await exportFrom(source);
@@ -201,6 +251,15 @@ test("a held lease reveals a running server that is reconnecting, and a released
   expect(await importInto(target, "replace")).toEqual(errorWith("Stop it first"));
   await target.table(tables.leases).put("village 1", new Uint8Array());
   expect((await importInto(target, "replace")).ok).toBe(true);
+});
+
+test("an invalid blocklist line makes the export incomplete, and spares the previous one", async () => {
+  const { source, file, exportFrom } = setUp();
+  fs.writeFileSync(file, "previous");
+  fs.writeFileSync(join(file, "..", "blocklist"), "troll\n203.0.113.256\n");
+  expect(await exportFrom(source)).toEqual(errorWith("lacks the invalid lines of the blocklist"));
+  expect(fs.readFileSync(file, "utf8")).toBe("previous");
+  expect(String(gunzipSync(fs.readFileSync(`${file}.incomplete`)))).toContain('"key":"troll"');
 });
 
 const newSouls = () => formatSouls(mintResidents(2, createSystemRandom()));

@@ -24,14 +24,17 @@ import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import { utf8 } from "../../nara/codec/utf8.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { errorCode, errorReason } from "../../relay/base/text-file.ts";
+import { erasedMarker } from "../../shared/server-contract.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { readBlocklistFile } from "../access/blocklist.ts";
+import { markMailboxRestored } from "../api/mail.ts";
 import { replaceFile } from "../base/file-system.ts";
 import { createFilteredStore } from "../erasure/filtered-store.ts";
 import { readErasureRecords } from "../erasure/tombstones.ts";
 import { assertUndamaged, hasDamagedStructure } from "../store/data-folder.ts";
+import { ignoreStoreError } from "../store/failures.ts";
 import {
   currentFormat,
   readFormat,
@@ -39,12 +42,12 @@ import {
   validateFormat,
   writeFormat,
 } from "../store/format.ts";
-import { formatSouls, openVillageSouls, readSoulsFile, writeSoulsFile } from "../store/records.ts";
+import { formatSouls, openVillageSouls } from "../store/records.ts";
+import { readSoulsFile, writeSoulsFile } from "../store/souls-file.ts";
 import { repairAdvice } from "../store/sqlite-file.ts";
 import { DamagedEntryError, encodeJson, type Store, type StoredEntry } from "../store/store.ts";
 import { type TableSpec, tables } from "../store/tables.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
-import { parseTarget } from "./moderation.ts";
 import { isServerRunning } from "./status.ts";
 
 /**
@@ -101,10 +104,14 @@ async function exportTo(
     damaged.add(`Skipped the damaged entry ${JSON.stringify(key)} of the table ${name}.`);
     if (fileIfDamaged !== undefined) throw new DamagedEntryError({ name });
   };
+  const blocklist = readBlocklistFile(options);
+  if (!blocklist.ok) return err(`the export failed: ${blocklist.error}`);
+  const { targets, errors } = blocklist.value;
+  if (errors.length > 0 && fileIfDamaged !== undefined) return exportTo(fileIfDamaged, deps);
   let count = 0;
   let isStructureDamaged = false;
   async function* entries() {
-    for await (const entry of readEntries(deps, startedMs, onDamaged)) {
+    for await (const entry of readEntries(deps, startedMs, targets.keys(), onDamaged)) {
       count += 1;
       showProgress(`Exporting ${entry.table} (entries so far: ${count})`);
       yield entry;
@@ -122,24 +129,27 @@ async function exportTo(
     if (damaged.size > 0 && fileIfDamaged !== undefined) return exportTo(fileIfDamaged, deps);
     return err(`the export to ${target} failed: ${errorReason(error) ?? errorMessage(error)}`);
   }
-  for (const line of damaged) printError(line);
+  for (const line of [...damaged, ...errors]) printError(line);
   printError(`Exported ${count} entries to ${target}. Keep it secret: it contains private keys.`);
   if (isStructureDamaged)
     return err(
       `the export to ${target} may lack entries, because the database is damaged. ${repairAdvice}`,
     );
-  if (damaged.size === 0) return ok(undefined);
-  return err(
-    `the export to ${target} is usable, but lacks the damaged entries (${damaged.size}). ${repairAdvice}`,
-  );
+  const lacking = `the export to ${target} is usable, but lacks`;
+  if (damaged.size > 0)
+    return err(`${lacking} the damaged entries (${damaged.size}). ${repairAdvice}`);
+  if (errors.length > 0)
+    return err(`${lacking} the invalid lines of the blocklist. Correct them, and export again`);
+  return ok(undefined);
 }
 
+/** @param fileBlocks are exported as stored blocks, because the target may have no blocklist file */
 async function* readEntries(
   deps: ProcessDeps,
   nowMs: number,
+  fileBlocks: Iterable<string>,
   onDamaged: (spec: TableSpec, key: string) => void,
 ): AsyncIterable<ExportedEntry> {
-  const { options } = deps;
   const { tombstones } = await readErasureRecords(deps.store);
   const store = createFilteredStore(deps.store, tombstones);
   // The overflow table is scanned twice. Its second scan skips the entries in this set.
@@ -159,25 +169,11 @@ async function* readEntries(
   const value = utf8(formatSouls(souls.value));
   if (value.length > 0)
     yield { table: tables.souls.name, key: String(firstVillage), writtenMs: nowMs, value };
-  if (options.blocklist !== undefined) yield* readFileBlocks(options.blocklist, deps, nowMs);
-}
 
-/**
- * Exports the entries of the blocklist file as stored blocks, because the target may have no such
- * file.
- */
-async function* readFileBlocks(
-  file: string,
-  { store, printError }: ProcessDeps,
-  nowMs: number,
-): AsyncIterable<ExportedEntry> {
-  const lines = readBlocklistFile(file, printError);
-  if (lines === undefined) throw new Error(`${file} cannot be read`);
-  const stored = new Set(await store.table(tables.blocks).list(""));
-  const value = encodeJson({ atMs: nowMs });
-  for (const target of lines.map(parseTarget))
-    if (target.ok && !stored.has(target.value))
-      yield { table: tables.blocks.name, key: target.value, writtenMs: nowMs, value };
+  const stored = new Set(await deps.store.table(tables.blocks).list(""));
+  const block = encodeJson({ atMs: nowMs });
+  for (const key of fileBlocks)
+    if (!stored.has(key)) yield { table: tables.blocks.name, key, writtenMs: nowMs, value: block };
 }
 
 /** `pipeline` would pass an error of `content` to the stream, which is fatal on standard output. */
@@ -312,6 +308,12 @@ interface Summary {
 const concurrency = 32;
 
 /**
+ * The tables that an import only adds to, because a restore must undo no erasure and lift no block.
+ * They are never emptied, so an interrupted import cannot lose them either.
+ */
+const retainedTables: readonly TableSpec[] = [tables.erasures, tables.blocks];
+
+/**
  * The import reads the file twice: first to verify it, and then to write the entries. While it
  * writes, the stored format is "importing", so that no server starts on incomplete data.
  */
@@ -319,7 +321,7 @@ export const importCommand: AdminCommand<ProcessDeps> = {
   operands: ["FILE"],
   switches: ["replace"],
   replacesData: true,
-  help: "restore an export (stop the server first); --replace deletes existing data; use - for standard input",
+  help: "restore an export (stop the server first); --replace deletes existing data, except erasures and blocks; use - for standard input",
   // Otherwise, the import would delete intact entries until it met the damage.
   prepareFolder: assertUndamaged,
   async run({ operands: [path = ""], switches }, deps) {
@@ -388,25 +390,29 @@ async function replaceData(
   summary: Summary,
   deps: ProcessDeps,
 ): Promise<Result<void>> {
-  const { store, clock, options, print, showProgress } = deps;
+  const { clock, options, print, showProgress } = deps;
+  const { tombstones } = await readErasureRecords(deps.store);
+  const store = createFilteredStore(deps.store, tombstones);
   await markFormat(store, "importing");
-  await deleteAllEntries(deps);
+  await deleteReplacedEntries(deps);
 
   let [done, expired] = [0, 0];
   const overflow: string[] = [];
   const put = async (entry: ExportedEntry): Promise<void> => {
     const spec = specOf(entry);
     const nowMs = msOf(clock.nowNs());
+    const isRetained = retainedTables.includes(spec);
     if (entry.writtenMs + spec.ttlMs <= nowMs) expired += 1;
-    else {
+    else if (!isRetained || (await readIntact(store, spec, entry.key)) === undefined) {
       const writtenMs = Math.min(entry.writtenMs, nowMs);
-      const result = await store.table(spec).put(entry.key, entry.value, writtenMs);
+      const value = spec === tables.mailboxes ? markMailboxRestored(entry.value) : entry.value;
+      const result = await store.table(spec).put(entry.key, value, writtenMs);
       // An export from a running server also contains entries that were deleted during the export,
-      // so it can exceed a table's fixed capacity.
+      // so it can exceed a table's fixed capacity. So can the sum with the retained entries.
       const isOversized =
         typeof spec.maxEntries === "number" &&
         (summary.entriesByTable.get(spec.name) ?? 0) > spec.maxEntries;
-      if (result === "full" && isOversized) overflow.push(spec.name);
+      if (result === "full" && (isOversized || isRetained)) overflow.push(spec.name);
       else if (result !== "stored")
         throw new Error(`the table ${spec.name} cannot be written; the storage may be full`);
     }
@@ -424,18 +430,28 @@ async function replaceData(
   await markFormat(store, currentFormat);
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
+  if (tombstones.size > 0) print("Naras that were erased here stay erased.");
   if (overflow.length === 0) return ok(undefined);
   return err(
     `${overflow.length} entries did not fit into full tables (${[...new Set(overflow)].join(", ")}). The rest is usable. To avoid this, export while the server is stopped`,
   );
 }
 
-async function deleteAllEntries({ store, showProgress }: ProcessDeps): Promise<void> {
-  for (const spec of exportedTables) {
+/** Returns undefined for a damaged entry too, which the import may then delete or overwrite. */
+const readIntact = (store: Store, spec: TableSpec, key: string) =>
+  store.table(spec).get(key).catch(ignoreStoreError);
+
+async function deleteReplacedEntries({ store, showProgress }: ProcessDeps): Promise<void> {
+  /** Such an entry tells the holder of a recovery key that the nara was erased. */
+  const isErasedMarker = async (spec: TableSpec, key: string): Promise<boolean> => {
+    const value = spec === tables.recovery ? await readIntact(store, spec, key) : undefined;
+    return value !== undefined && fromUtf8(value) === erasedMarker;
+  };
+  for (const spec of exportedTables.filter((spec) => !retainedTables.includes(spec))) {
     const table = store.table(spec);
     const keys = await table.list("");
     await pLimit(concurrency).map(keys, async (key, index) => {
-      await table.delete(key);
+      if (!(await isErasedMarker(spec, key))) await table.delete(key);
       showProgress(`Deleting the old ${spec.name} (${index + 1} of ${keys.length} entries)`);
     });
   }

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { utf8 } from "../../nara/codec/utf8.ts";
+import { unwrapOrThrow } from "../../relay/base/startup.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { openBlocklist } from "../access/blocklist.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
@@ -21,7 +22,8 @@ function start() {
     return result.ok ? lines.join("\n") : result.error;
   };
   const startServer = async () => {
-    const blocklist = await openBlocklist(deps, { blocklist: undefined, contact: undefined });
+    const options = { blocklist: undefined, isBlocklistRequired: false, contact: undefined };
+    const blocklist = unwrapOrThrow(await openBlocklist(deps, options));
     onTestFinished(blocklist.stop);
     return blocklist;
   };
@@ -90,4 +92,28 @@ test("a name that is known only from a newspaper is blocked without the newspape
   });
   await store.table(tables.metLooks).put("eve", utf8(stored));
   expect(await run(blockCommand, "eve")).toMatch(/^Blocked eve.\nNo verified key is known/);
+});
+
+test("a mistyped target is refused, and one that is already stored can still be removed", async () => {
+  const { store, run } = start();
+  expect(await run(blockCommand, "203.0.113.256")).toContain("looks like an IP address");
+  expect(await run(blockCommand, "Noisy-Bear-189")).toContain("is not a plain name");
+  expect(await run(blockCommand)).toContain("no blocks");
+  for (const target of ["203.0.113.256", "Eve", "::ffff:cb00:7106"])
+    await store.table(tables.blocks).put(target, utf8("{}"));
+  expect(await run(blockCommand)).toContain("name:Eve");
+  for (const target of ["203.0.113.256", "name:Eve", "::ffff:cb00:7106"])
+    expect(await run(unblockCommand, target)).toContain("Unblocked");
+  expect(await run(blockCommand)).toContain("no blocks");
+});
+
+test("a range with bits beyond its prefix is refused, but a stored one stays in effect", async () => {
+  const { store, run, startServer } = start();
+  const range = "203.0.113.5/24";
+  expect(await run(blockCommand, range)).toContain("would cover all of 203.0.113.0/24");
+  await store.table(tables.blocks).put(range, utf8("{}"));
+  const server = await startServer();
+  expect(server.hasAddress("203.0.113.9")).toBe(true);
+  await run(unblockCommand, range);
+  expect(server.hasAddress("203.0.113.9")).toBe(false);
 });

@@ -5,16 +5,17 @@
 
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { err, ok, type Result } from "../../nara/base/result.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { parseIpRange } from "../../relay/base/network-address.ts";
-import { quoted } from "../../relay/options/given-options.ts";
+import { escapeControls } from "../../relay/base/context.ts";
 import {
-  blocksChangedSubject,
-  classifyBlock,
+  classifyTarget,
   formatName,
+  formatTarget,
+  parseTarget,
   withoutNamePrefix,
-} from "../access/blocklist.ts";
+} from "../access/block-target.ts";
+import { blocksChangedSubject, unknownNameNotice } from "../access/blocklist.ts";
 import { type AbuseReport, abuseReportSchema } from "../api/abuse-reports.ts";
 import { readAppearance } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table } from "../store/store.ts";
@@ -41,7 +42,7 @@ export const reportsCommand: AdminCommand = {
         else if (report !== undefined) lines.push(summarise(key, report));
       }
       // Each line starts with its ISO timestamp, so sorting orders the reports by time.
-      for (const line of lines.sort()) print(escapeControls(line));
+      for (const line of lines.sort()) print(escapeLine(line));
       if (lines.length === 0) print("There are no reports.");
       return ok(undefined);
     }
@@ -52,7 +53,7 @@ export const reportsCommand: AdminCommand = {
       print(`Dismissed report ${id}.`);
     } else if (report === "damaged")
       return err(`report ${id} is damaged; \`--dismiss\` deletes it`);
-    else for (const line of formatReport(report)) print(escapeControls(line));
+    else for (const line of formatReport(report)) print(escapeLine(line));
     return ok(undefined);
   },
 };
@@ -97,13 +98,10 @@ const quote = (title: string, text: string): string[] =>
 
 /**
  * Escapes terminal control sequences and bidirectional overrides, which could hide or rewrite the
- * output.
+ * output. Unlike a log, a report keeps the joiners that emoji and some scripts need.
  */
-const escapeControls = (line: string): string =>
-  line.replace(
-    /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
+const escapeLine = (line: string): string =>
+  escapeControls(line, /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu);
 
 /** A stored block. If a key was blocked together with a name, `keyOf` is that name. */
 const blockSchema = v.object({ atMs: v.number(), keyOf: v.optional(v.string()) });
@@ -120,14 +118,14 @@ export const blockCommand: AdminCommand = {
       if (blocks.length === 0) print("There are no blocks in the store.");
       return ok(undefined);
     }
-    if (classifyBlock(operand) === "address" && isValidPeerName(operand))
+    if (classifyTarget(operand) === "address" && isValidPeerName(operand))
       return err(
         `${operand} is ambiguous: it could be an IP address or a nara name. Write ${operand}/32 or ${formatName(operand)}`,
       );
     const parsed = parseTarget(operand);
     if (!parsed.ok) return parsed;
     const [target, atMs] = [parsed.value, msOf(clock.nowNs())];
-    const isName = classifyBlock(target) === "name";
+    const isName = classifyTarget(target) === "name";
     const name = withoutNamePrefix(target);
     const key = isName ? await createOwnerLookUp(store, clock)(name) : undefined;
     const blocks: StoredBlock[] = [{ target, atMs }];
@@ -142,7 +140,7 @@ export const blockCommand: AdminCommand = {
     if (isName && key === undefined)
       print(
         (await readAppearance(store, name)) === undefined
-          ? "The server does not know this name. Check the spelling."
+          ? unknownNameNotice
           : "No verified key is known for this name, so only the name is blocked.",
       );
     return ok(undefined);
@@ -154,14 +152,17 @@ export const unblockCommand: AdminCommand = {
   help: "remove a block; unblocking a name also unblocks its key",
   async run({ operands: [operand = ""] }, { store, bus, print }) {
     const parsed = parseTarget(operand);
-    if (!parsed.ok) return parsed;
     const table = store.table(tables.blocks);
-    const blocks = (await listBlocks(table)).filter(({ target, keyOf }) =>
-      [target, keyOf].includes(parsed.value),
+    // A stored block can always be removed by its exact text.
+    const isWanted = (stored: string): boolean =>
+      stored === operand || (parsed.ok && formatTarget(stored) === parsed.value);
+    const blocks = (await listBlocks(table)).filter(
+      ({ target, keyOf }) => isWanted(target) || (keyOf !== undefined && isWanted(keyOf)),
     );
+    if (blocks.length === 0 && !parsed.ok) return parsed;
     if (blocks.length === 0)
       return err(
-        `${parsed.value} is not in the list that \`nara-tab block\` prints; also check the --blocklist file`,
+        `${operand} is not in the list that \`nara-tab block\` prints; also check the --blocklist file`,
       );
     for (const block of blocks) {
       await table.delete(block.target);
@@ -171,15 +172,6 @@ export const unblockCommand: AdminCommand = {
     return ok(undefined);
   },
 };
-
-/** Validates and normalises a block target, so that `unblock` finds it in any notation. */
-export function parseTarget(text: string): Result<string> {
-  if (classifyBlock(text) === undefined)
-    return err(`${quoted(text)} is not a name, a public key, an IP address or a CIDR`);
-  const [address, bits] = parseIpRange(text) ?? [];
-  if (address === undefined) return ok(formatName(withoutNamePrefix(text)));
-  return ok(bits === 8 * address.toByteArray().length ? `${address}` : `${address}/${bits}`);
-}
 
 /** Returns all stored blocks, oldest first, with each name before its key. */
 async function listBlocks(table: Table): Promise<StoredBlock[]> {
@@ -193,4 +185,4 @@ async function listBlocks(table: Table): Promise<StoredBlock[]> {
 }
 
 const formatBlock = ({ target, keyOf }: StoredBlock): string =>
-  keyOf === undefined ? target : `${target} (the key of ${keyOf})`;
+  keyOf === undefined ? formatTarget(target) : `${target} (the key of ${formatTarget(keyOf)})`;

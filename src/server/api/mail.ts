@@ -59,6 +59,8 @@ export interface UnseenMail {
   readonly notice: Notice;
   /** The rate limit of the sender's client IP. */
   readonly mayRequest: ApiCaller["mayRequest"];
+  /** Asks the recipient's nara whether a page has the focus by now. */
+  isFocused?(): Promise<boolean>;
 }
 
 export interface MailDeps extends SetAsideDeps {
@@ -83,6 +85,7 @@ const ticketSchema = v.object({
 });
 const mailboxSchema = v.object({
   name: v.string(),
+  is_restored: v.optional(v.boolean()),
   mailbox: v.object({
     senders: keys,
     muted: keys,
@@ -92,6 +95,16 @@ const mailboxSchema = v.object({
 type StoredMailbox = v.InferOutput<typeof mailboxSchema>;
 const decodeMailbox = (stored: Uint8Array | undefined) =>
   decodeEntry(tables.mailboxes, mailboxSchema, stored);
+
+/**
+ * Marks a mailbox from a backup until its owner's next update. Its lists may be out of date, so it
+ * gives no final refusal, after which a friend would stop sending.
+ */
+export function markMailboxRestored(stored: Uint8Array): Uint8Array {
+  const mailbox = decodeJson(v.looseObject({}), stored);
+  return mailbox === undefined ? stored : encodeJson({ ...mailbox, is_restored: true });
+}
+
 const mailSchema = v.object({ slot: v.string(), sealed: v.string(), left_ms: v.number() });
 type OutgoingMail = ApiParams<"mail.send">["mails"][number];
 
@@ -169,8 +182,8 @@ export function createMailHandlers(
   };
 
   const announce = async (to: string, unseen: UnseenMail | undefined): Promise<void> => {
-    const isFocused = await notifications.send(to);
-    if (!isFocused && unseen !== undefined) await deps.notify?.(unseen);
+    const isFocused = () => notifications.send(to);
+    if (!(await isFocused()) && unseen !== undefined) await deps.notify?.({ ...unseen, isFocused });
   };
 
   const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<void> => {
@@ -223,6 +236,7 @@ export function createMailHandlers(
         const mailbox = decodeMailbox(stored);
         if (mailbox === undefined) return "no-mailbox";
         const result = await enqueue(mail.to, () => storeMail(caller, mail, mailbox));
+        if (result === "rejected" && mailbox.is_restored) return "no-mailbox";
         if (result !== "stored" && result !== "exists") return result;
         // Send a notification for duplicate mail too, because the server that stored the original
         // may have crashed before notifying.

@@ -12,7 +12,7 @@ import {
   type PublicAddressFilter,
   type Resolve,
 } from "../../relay/mesh/egress-policy.ts";
-import type { Environment } from "../../relay/options/given-options.ts";
+import type { Environment } from "../../relay/options/environment.ts";
 import { limits } from "../base/limits.ts";
 import type { PushEgress } from "./push.ts";
 

@@ -8,6 +8,7 @@
  *   are suppressed for an hour. A failed attempt suppresses nothing.
  * - Every attempt is charged to the sender's client IP. Retries are held in memory, and are lost on
  *   restart.
+ * - A subscription is checked when it arrives. Once stored, only its push service can declare it gone.
  */
 
 import * as v from "valibot";
@@ -23,6 +24,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, retry } from "../../nara/base/retry.ts";
+import { validItemsOf } from "../../nara/base/schemas.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { isQuiet, type QuietHours } from "../../nara/identity/preferences.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
@@ -103,6 +105,8 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
     const { mail } = delivery;
     const isCurrent = (): boolean => delivery.mail === mail && !lifetime.signal.aborted;
     for (let retries = 0; isCurrent(); retries++) {
+      // A device shows every push, so do not send one to a user who has returned in the meantime.
+      if (retries > 0 && (await mail.isFocused?.())) return;
       const result = await attempt(delivery).catch(
         setAside<PushResult>(deps, "push", { type: "transient", reason: "a storage failure" }),
       );
@@ -144,10 +148,12 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
   return {
     handlers: {
       async "push.update"(changes, caller) {
-        const result = await subscriptions.update(caller, changes);
+        const isUsable = !changes.subscribe || isUsableSubscription(changes.subscribe);
+        const subscribe = isUsable ? changes.subscribe : undefined;
+        const result = await subscriptions.update(caller, { ...changes, subscribe });
         if (result === "failed" || result === "exists") return err("unavailable");
         const errors = { stored: undefined, gone: "gone", full: "quota" } as const;
-        return ok({ serverKey: client.publicKey, error: errors[result] });
+        return ok({ serverKey: client.publicKey, error: isUsable ? errors[result] : "unusable" });
       },
     } satisfies ApiHandlers<"push.update">,
     /**
@@ -179,9 +185,10 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
   };
 }
 
+/** One invalid value must not hide the user's other subscriptions. */
 const entrySchema = v.object({
-  quietHours: quietHoursSchema,
-  devices: v.array(v.object({ ...pushDeviceSchema.entries, isGone: v.boolean() })),
+  quietHours: v.fallback(quietHoursSchema, null),
+  devices: validItemsOf(v.object({ ...pushDeviceSchema.entries, isGone: v.boolean() })),
 });
 /** A device's push subscription, with the hours during which its user wants no notifications. */
 export interface PushTarget extends PushDevice {
@@ -315,20 +322,13 @@ export async function openWebPushClient({ clock, store, send, publicUrl }: WebPu
     payload: PushPayload,
     createdAtMs: number,
   ): Promise<PushResult> => {
-    // Skip the discontinued GCM service, for which the library would print a warning.
-    if (endpointOf(target).includes("android.googleapis.com/gcm/"))
-      return { type: "gone", reason: "a discontinued service" };
-    let request: Parameters<PushEgress>[0];
-    try {
-      const TTL = Math.ceil(
-        (createdAtMs + ttlMsOf(target, createdAtMs) - msOf(clock.nowNs())) / 1000,
-      );
-      if (TTL <= 0) return { type: "expired" };
-      const options = { vapidDetails, TTL, urgency: "high" } as const;
-      request = generateRequestDetails(target.subscription, JSON.stringify(payload), options);
-    } catch {
-      return { type: "gone", reason: "an invalid endpoint, key or time zone" };
-    }
+    const TTL = Math.ceil(
+      (createdAtMs + ttlMsOf(target, createdAtMs) - msOf(clock.nowNs())) / 1000,
+    );
+    if (TTL <= 0) return { type: "expired" };
+    const options = { vapidDetails, TTL, urgency: "high" } as const;
+    const request = buildRequest(target, JSON.stringify(payload), options);
+    if (request === undefined) return { type: "rejected", reason: "an invalid endpoint or key" };
     const response = await send(request);
     if (response.ok) return classifyResponse(response.value, msOf(clock.nowNs()));
     const { reason, isTransient } = response.error;
@@ -336,6 +336,25 @@ export async function openWebPushClient({ clock, store, send, publicUrl }: WebPu
   };
   return { publicKey: vapidDetails.publicKey, push };
 }
+
+/** Encrypts a message for a device. Returns undefined if its endpoint or keys are unusable. */
+function buildRequest(
+  { subscription }: PushDevice,
+  text: string,
+  options: Parameters<typeof generateRequestDetails>[2],
+): Parameters<PushEgress>[0] | undefined {
+  const { endpoint } = subscription;
+  // The GCM service is discontinued, and the library would print a warning for it.
+  if (!URL.canParse(endpoint) || endpoint.includes("android.googleapis.com/gcm/")) return undefined;
+  try {
+    return generateRequestDetails(subscription, text, options);
+  } catch {
+    return undefined;
+  }
+}
+
+const isUsableSubscription = (device: PushDevice): boolean =>
+  buildRequest(device, "test", {}) !== undefined;
 
 function classifyResponse({ status, retryAfter = "" }: PushResponse, nowMs: number): PushResult {
   const reason = `status ${status}`;
@@ -352,17 +371,25 @@ function classifyResponse({ status, retryAfter = "" }: PushResponse, nowMs: numb
 /**
  * Returns a notification's TTL. The notification expires when the user's quiet hours begin, so that
  * a phone that reconnects during the quiet hours does not ring.
- *
- * @throws if the time zone is unknown
  */
-function ttlMsOf({ quietHours, timeZone }: PushTarget, atMs: number): number {
+function ttlMsOf(target: PushTarget, atMs: number): number {
+  const { quietHours } = target;
   if (quietHours === null || quietHours.fromMinute === quietHours.toMinute)
     return limits.push.ttlMs;
-  const time = new Date(atMs).toLocaleTimeString("en-GB", { timeZone, hourCycle: "h23" });
-  const [hours = 0, minutes = 0] = time.split(":").map(Number);
-  const minute = hours * 60 + minutes;
+  const minute = minuteOfDayOn(target, atMs);
   if (isQuiet({ quietHours }, minute)) return 0;
   return ((quietHours.fromMinute - minute + dayMinutes) % dayMinutes) * 60_000;
+}
+
+/** Returns a device's local time. A browser may report a zone that this server's ICU data lacks. */
+function minuteOfDayOn({ timeZone, utcOffsetMin = 0 }: PushDevice, atMs: number): number {
+  try {
+    const time = new Date(atMs).toLocaleTimeString("en-GB", { timeZone, hourCycle: "h23" });
+    const [hours = 0, minutes = 0] = time.split(":").map(Number);
+    return hours * 60 + minutes;
+  } catch {
+    return (Math.floor(atMs / 60_000) + utcOffsetMin) % dayMinutes;
+  }
 }
 
 /**

@@ -7,10 +7,10 @@ declare module "web-push" {
     subscription: { endpoint: string; keys: { p256dh: string; auth: string } },
     payload: string,
     options: {
-      vapidDetails: { subject: string; publicKey: string; privateKey: string };
+      vapidDetails?: { subject: string; publicKey: string; privateKey: string };
       /** In seconds. */
-      TTL: number;
-      urgency: "normal" | "high";
+      TTL?: number;
+      urgency?: "normal" | "high";
     },
   ): { endpoint: string; headers: Record<string, string | number>; body: Uint8Array };
 }

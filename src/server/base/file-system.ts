@@ -32,7 +32,8 @@ const charactersPerWrite = 64 * 1024;
 
 /**
  * Replaces a file atomically (write to a temporary file, fsync, rename), so that it has either the
- * old or the new content even after a crash or power loss. Follows symbolic links. An existing file
+ * old or the new content even after a crash or power loss, and the new one once this resolves.
+ * Follows symbolic links. An existing file
  * keeps its mode, and its owner if the system allows that. Calls for the same file must not
  * overlap.
  *
@@ -72,11 +73,24 @@ export async function replaceFile(
     } finally {
       await handle.close();
     }
-    await fs.rename(tempFile, target);
+    await renameDurably(tempFile, target);
   } catch (error) {
     await Promise.allSettled([fs.rm(tempFile, { force: true })]);
     throw error;
   }
+}
+
+/** Renames, and flushes the folder, so that a power loss cannot undo the step. */
+export async function renameDurably(from: string, to: string): Promise<void> {
+  await fs.rename(from, to);
+  await flushFolder(dirname(to));
+}
+
+export async function flushFolder(path: string): Promise<void> {
+  // Windows cannot flush a folder.
+  if (isWindows) return;
+  const folder = await fs.open(path);
+  await folder.sync().finally(() => folder.close());
 }
 
 /** Resolves symbolic links like `realpath`, but also if the target does not exist yet. */

@@ -12,6 +12,7 @@ import type { Store } from "../store/store.ts";
 import { type Bus, createMemoryBus, withBoundary } from "./bus.ts";
 import { serveCommand } from "./command-socket.ts";
 import { createLeases, type Leases, singleServerLeases } from "./leases.ts";
+import { warnOfLateSync } from "./nats-account.ts";
 import { createNatsBus } from "./nats-bus.ts";
 import { type NatsCredentialOptions, openNatsLink } from "./nats-link.ts";
 import { createNatsStore } from "./nats-store.ts";
@@ -62,6 +63,9 @@ export async function openCluster(
     await store.close().then(link.value.close);
     return err(error);
   }
+  const node = link.value.connection()?.info;
+  const warning = node && warnOfLateSync(node);
+  if (warning !== undefined) context.log({ level: "warn", service: "nats", text: warning });
   const bus = createNatsBus(link.value, context.log, boundary);
   const cluster = createCluster(store, bus, createLeases(context, store));
   return ok({ ...cluster, close: () => cluster.close().then(link.value.close) });

@@ -58,9 +58,10 @@ const weights = new Map([
   [tables.villageBackups.name, 12],
   [tables.mail.name, 8],
   [tables.backup.name, 8],
+  [tables.stashes.name, 4],
 ]);
 /** The weight of the storage that is left unallocated, for tables that later releases add. */
-const spareWeight = 8;
+const spareWeight = 4;
 /** A smaller bucket could not hold the largest value. */
 const minBucketBytes = 1024 * 1024;
 
@@ -85,6 +86,15 @@ export async function validateConnection(nats: NatsConnection): Promise<string |
   if (maxPayload >= requiredPayloadBytes) return undefined;
   return `max_payload of NATS is ${maxPayload} bytes, but the server needs ${requiredPayloadBytes}`;
 }
+
+/**
+ * Returns a warning if a node cannot flush each write before it confirms it. NATS shows the setting
+ * itself only to its system account and on its monitoring port, so a client knows just the version.
+ */
+export const warnOfLateSync = ({ version }: Pick<ServerInfo, "version">): string | undefined =>
+  /^2\.\d\./.test(version)
+    ? `NATS ${version} confirms writes before they are on its disk, so a power cut can lose confirmed data. Use NATS 2.10 or later, with \`sync_interval: always\``
+    : undefined;
 
 /**
  * Returns the first permission violation, if any. NATS has no API to list permissions, so this
@@ -175,7 +185,7 @@ export async function prepareBucket(
         usedRatio(state.bytes, config.max_bytes),
         tier ? usedRatio(tier.usedBytes, tier.maxBytes) : 0,
       );
-      return { entries: state.messages, ratio: Math.min(1, ratio) };
+      return { entries: state.messages, ratio: Math.min(1, ratio), bytes: state.bytes };
     },
   };
 }

@@ -7,7 +7,7 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { dayMs } from "../../relay/base/limits.ts";
-import { hostOfUrl, scopeOf } from "../../relay/base/network-address.ts";
+import { hostOfUrl, isPublicOrigin, scopeOf } from "../../relay/base/network-address.ts";
 import {
   type Diagnostics,
   diagnosticsPath,
@@ -20,7 +20,6 @@ import {
   parseCapabilities,
 } from "../../shared/capabilities.ts";
 import { serverHeader } from "../../shared/proxies.ts";
-import { isPublicOrigin } from "../web/domains.ts";
 import {
   createProbeClient,
   type ProbeClient,

@@ -6,6 +6,7 @@
 import { parseArgs } from "node:util";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
+import { hasCanonicalHost } from "../../relay/base/network-address.ts";
 import type { DaemonPorts } from "../../relay/process/daemon.ts";
 import { checkClientIp } from "./client-ip-check.ts";
 import { contactDeployment, type Deployment, type DoctorClock } from "./deployment.ts";
@@ -102,7 +103,12 @@ function parseDoctorArgs(args: readonly string[]): Result<DoctorArgs> {
       options: { header: { type: "string", multiple: true }, quick: { type: "boolean" } },
     });
     const [text = ""] = positionals;
-    if (positionals.length !== 1 || !/^https?:\/\//i.test(text) || !URL.canParse(text))
+    if (
+      positionals.length !== 1 ||
+      !/^https?:\/\//i.test(text) ||
+      !URL.canParse(text) ||
+      !hasCanonicalHost(text)
+    )
       return err("doctor needs one URL, such as https://nara.example");
     const url = new URL(text);
     const headers = new Headers();

@@ -1,12 +1,12 @@
 /** The checks of the server's own setup: public URL, clock, storage, broker and mesh. */
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { isPublicOrigin } from "../../relay/base/network-address.ts";
 import { publicAddressOf, warningsAboutEndpoint } from "../../relay/mesh/addresses.ts";
 import { directions, explainWithdrawal } from "../../relay/mesh/outside-mesh.ts";
 import { noEchoRemedy } from "../../relay/plaza/uplink.ts";
 import type { Diagnostics, StorageKind } from "../../relay/web/diagnostics.ts";
 import { maxClockSkewMs } from "../../tunnel/handshake.ts";
-import { isPublicOrigin } from "../web/domains.ts";
 import { type Deployment, isLoopbackOrigin, readFreshDiagnostics } from "./deployment.ts";
 import { fail, pass, skip, summarise, type Verdict, warn } from "./verdict.ts";
 

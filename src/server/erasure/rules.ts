@@ -4,12 +4,11 @@
  */
 
 import * as v from "valibot";
-import { decodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { carriedKeyOf, decodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
-import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
+import { decodeSummary } from "../store/records.ts";
 import { listRecoveryIds } from "../store/recovery-index.ts";
 import { decodeJson, encodeJson, type Store, type Table } from "../store/store.ts";
 import { type TableId, tables } from "../store/tables.ts";
@@ -111,6 +110,7 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   },
   backup: { redact: redactBackup },
   villageBackups: { redact: redactBackup },
+  stashes: { matchesKey: containsKey, redact: redactStash },
 
   reports: "Retained, because the operator must still be able to handle a report.",
   blocks: "Retained, because erasure must not lift a block.",
@@ -176,6 +176,12 @@ function redactAppearance(value: Uint8Array, naras: NaraSet): Uint8Array | undef
   return followsTrend ? encodeJson({ ...appearance, trend: "", trendEmoji: "" }) : value;
 }
 
+/** Deletes the note that a resident holds for an erased nara (residents/stored-notes.ts). */
+function redactStash(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
+  const owner = decodeJson(v.object({ name: v.string(), publicKey: v.string() }), value);
+  return owner && (naras.hasName(owner.name) || naras.hasKey(owner.publicKey)) ? undefined : value;
+}
+
 const guestsSchema = v.object({ guests: v.array(v.looseObject({ publicKey: v.string() })) });
 
 /**
@@ -196,9 +202,8 @@ function redactGuests(value: Uint8Array, naras: NaraSet): Uint8Array | undefined
  */
 function redactBackup(value: Uint8Array, naras: NaraSet): Uint8Array {
   const isAboutErased = (line: string): boolean => {
-    const summary = line.startsWith('{"name":') ? decodeGo(acquaintanceType, line) : undefined;
-    if (summary?.ok)
-      return naras.hasName(summary.value.name) || naras.hasKey(summary.value.publicKey);
+    const summary = decodeSummary(line);
+    if (summary) return naras.hasName(summary.name) || naras.hasKey(summary.publicKey);
     const decoded = decodeSyncEvent(line);
     if (!decoded.ok) return false;
     const event = decoded.value;

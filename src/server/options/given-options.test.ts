@@ -1,10 +1,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
 import { parseIpRanges } from "../../relay/base/network-address.ts";
-import type { Environment } from "../../relay/options/given-options.ts";
+import type { Environment } from "../../relay/options/environment.ts";
+import { variableOf } from "../../relay/options/environment.ts";
+import { optionTable } from "./option-table.ts";
 import { parseOptions, parseProgramOptions, type ServerCommand } from "./options.ts";
 
 interface ConfigFile {
@@ -17,7 +20,12 @@ function configFile(content: unknown): ConfigFile {
   const folder = mkdtempSync(join(tmpdir(), "nara-config-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, "nara.json");
-  writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
+  writeFileSync(
+    file,
+    typeof content === "string" || content instanceof Uint8Array
+      ? content
+      : JSON.stringify(content),
+  );
   return {
     folder,
     file,
@@ -73,14 +81,22 @@ test("relative paths in a configuration file are relative to its folder", () => 
 
 test("an invalid configuration file is rejected with the reason", () => {
   const cases: readonly (readonly [unknown, string])[] = [
-    [{ prot: 80 }, 'unknown option "prot" in FILE (see `nara-tab --help`)'],
-    [{ help: true }, 'unknown option "help" in FILE (see `nara-tab --help`)'],
-    [{ port: 70_000 }, '"port" in FILE must be an integer from 0 to 65535, not "70000"'],
-    [{ port: null }, '"port" in FILE must be a string or a number'],
-    [{ verbose: "yes" }, `"verbose" in FILE must be true or false`],
-    [{ origin: { a: 1 } }, '"origin" in FILE must be a string or an array of strings'],
-    ["port = 80", "configuration file FILE is not valid JSON"],
-    ['\u{feff}{\n  "port": 80,\n}', "configuration file FILE is not valid JSON (line 3)"],
+    [{ prot: 80 }, 'unknown option "prot" in FILE (line 1) (see `nara-tab --help`)'],
+    [{ help: true }, 'unknown option "help" in FILE (line 1) (see `nara-tab --help`)'],
+    [{ port: 70_000 }, '"port" in FILE (line 1) must be an integer from 0 to 65535, not "70000"'],
+    [{ port: null }, '"port" in FILE (line 1) must be a string or a number'],
+    [{ verbose: "yes" }, `"verbose" in FILE (line 1) must be true or false`],
+    [{ origin: { a: 1 } }, '"origin" in FILE (line 1) must be a string or an array of strings'],
+    [
+      "port = 80",
+      'configuration file FILE is not valid JSON (line 1): unexpected text. Keys and strings need straight double quotes, as in "port"',
+    ],
+    [
+      '\u{feff}{\n  "port": 80,\n}',
+      "configuration file FILE is not valid JSON (line 3): a key is expected. The last entry takes no comma",
+    ],
+    [{ origin: [null] }, '"origin" in FILE (line 1) must be a string or an array of strings'],
+    ['{"lan": false,\r"lan": true}', '"lan" in FILE (line 2) is already set in line 1'],
     [[], `configuration file FILE must contain an object like {"port": 8080}`],
   ];
   for (const [content, error] of cases) {
@@ -122,4 +138,191 @@ test("a data folder next to the souls file is an error, unless an option says wh
     expect(parse(line).ok, line).toBe(true);
   expect(parse("", { NARA_TAB_DATA_DIR: `${souls}.data` }).ok).toBe(true);
   expect(parseProgramOptions({ souls, dataDir: `${souls}.data` }).ok).toBe(true);
+});
+
+const errorOf = (result: Result<unknown>): string => (result.ok ? "accepted" : result.error);
+const seeded = { seed: 1, numRuns: 100 };
+
+test('"data-dir": "Off" is refused with its line, and does not name a folder', () => {
+  const { parse, folder } = configFile('{\n  "port": 80,\n  "data-dir": "Off"\n}');
+  mkdirSync(join(folder, "Off"));
+  expect(errorOf(parse())).toMatch(/^"data-dir" in .* \(line 3\) .*"Off" looks like a keyword/);
+});
+
+test("a keyword, URL or unexpanded path never passes as a path, in any option and source", () => {
+  const names = Object.entries(optionTable).flatMap(([name, row]) =>
+    "pathKind" in row && !("isList" in row) && name !== "config" ? name : [],
+  );
+  const word = fc.mixedCase(fc.constantFrom("off", "no", "false", "none", "disabled", "true"));
+  const wrapping = fc.constantFrom("_", " _", "_ ", "_\r", '"_"', "'_'", "“_”", "_ # a", "=_");
+  const nearPath = fc.oneof(
+    fc.tuple(wrapping, word).map(([form, text]) => form.replace("_", text)),
+    fc.constantFrom("", "nats:/a", "nats//a", "a.example:4222", "~/a", "$HOME/a", "%APPDATA%\\a"),
+  );
+  fc.assert(
+    fc.property(fc.constantFrom(...names), nearPath, (name, text) => {
+      fc.pre(name !== "data-dir" || text !== "off");
+      const results = [
+        parseOptions([`--${name}=${text}`], {}),
+        configFile({ [name]: text }).parse(),
+        ...(text === "" ? [] : [parseOptions([], { [variableOf(name)]: text })]),
+      ];
+      for (const result of results) expect(errorOf(result)).toContain("must be the path of");
+    }),
+    seeded,
+  );
+});
+
+test.for(["./Off", "offline", "my data", "../off", "C:\\nara", "/srv/a#1", "Zoë's", "./~a"])(
+  "%s is a folder",
+  (dataDir) => {
+    expect(parseOptions(["--data-dir", dataDir], {})).toMatchObject({
+      value: { options: { dataDir } },
+    });
+  },
+);
+
+test("an incomplete or unusual IPv4 address never passes as a host", () => {
+  const byte = fc.integer({ min: 1, max: 255 });
+  const nearAddress = fc
+    .tuple(byte, byte, byte, byte)
+    .chain(([a, b, c, d]) =>
+      fc.constantFrom(
+        `${a}.${b}.${c}`,
+        `${a}.${b}.${c}.${d}.${a}`,
+        `${a}.${b}.${c}.${d + 255}`,
+        `0${a}.${b}.${c}.${d}`,
+        `${a}.${b}..${d}`,
+        `${a}.${b}.${c}.${d}o`,
+        `${a}.${b}.${c}.x`,
+        `${a}.${b}.${c}.*`,
+        `${a}.${b}.${c}.1-${d}`,
+        `${a}${b}`,
+      ),
+    );
+  const forms = Object.entries({
+    host: "_",
+    "mesh-host": "_",
+    "trust-proxy": "_",
+    "allow-egress": "_:7433",
+    "public-url": "https://_",
+    "terms-url": "https://_/terms",
+    plaza: "wss://me:secret@_/mqtt",
+    nats: "nats://_:4222",
+  });
+  const parse = (name: string, form: string, host: string) =>
+    errorOf(parseOptions([`--${name}`, form.replace("_", host)], {}));
+  for (const [name, form] of forms) {
+    expect(parse(name, form, "192.0.2.1")).toBe("accepted");
+    fc.assert(
+      fc.property(nearAddress, (host) => parse(name, form, host).startsWith(`--${name}`)),
+      seeded,
+    );
+  }
+});
+
+test.for([
+  "--origin https://*.nara.example",
+  "--mesh-host off",
+  "--plaza mqtt://one,two",
+  "--plaza mqtt://one/1884",
+  "--nats nats://one,two",
+])("%s is refused", (line) => {
+  expect(errorOf(parseOptions(line.split(" "), {}))).toContain(line.split(" ")[0]);
+});
+
+test.for(["flase", "off ", '"false"', "n", "disabled"])("%j does not enable a flag", (text) => {
+  expect(errorOf(parseOptions([], { NARA_TAB_METRICS: text }))).toMatch(/^NARA_TAB_METRICS must/);
+});
+
+test("a mistyped variable is refused, and an unknown one causes a warning", () => {
+  for (const variable of ["NARA_TAB_DATADIR", "nara_tab_data_dir", "NARA_TAB_DATA_DRI"])
+    expect(errorOf(parseOptions([], { [variable]: "off" }))).toContain("mean NARA_TAB_DATA_DIR?");
+  expect(parseOptions([], { NARA_TAB_IMAGE: "a", NARA_TAB_SERVICE_PORT: "80" })).toMatchObject({
+    value: { warnings: [expect.stringMatching(/^NARA_TAB_IMAGE is ignored/)] },
+  });
+});
+
+test("a JSON error names its line and never quotes the file, with any line endings", () => {
+  const entries = ['"port": 80,', '"lan": true,', '"nats-token": "XX",', '"sync": "on",'];
+  const errors = ['"a": XX,', "'a': 1,", '"a" 1,', "// XX", '"a": “XX”,', '"a": "\\XX",', ","];
+  fc.assert(
+    fc.property(
+      fc.nat(entries.length),
+      fc.constantFrom(...errors),
+      fc.constantFrom("\n", "\r\n", "\r"),
+      (index, invalid, ending) => {
+        const lines = ["{", ...entries.toSpliced(index, 0, invalid), '"verbose": true', "}"];
+        const { file, parse } = configFile(lines.join(ending));
+        const error = errorOf(parse()).replace(file, "");
+        expect(error).toContain(`is not valid JSON (line ${index + 2}): `);
+        expect(error).not.toContain("XX");
+      },
+    ),
+    seeded,
+  );
+});
+
+test.for(["utf16le", "latin1"] as const)("a configuration file in %s is refused", (encoding) => {
+  const { parse } = configFile(Buffer.from('\u{feff}{"data-dir": "año"}', encoding));
+  expect(errorOf(parse())).toContain("is not UTF-8");
+});
+
+test("a password that is written as a number keeps its digits", () => {
+  const { parse } = configFile('{"nats": "nats://one", "nats-token": 12345678901234567890}');
+  expect(parse()).toMatchObject({ value: { options: { natsToken: "12345678901234567890" } } });
+});
+
+test.for(["trust-proxy", "allow-egress"])(
+  "--%s takes a range only by its first address",
+  (name) => {
+    fc.assert(
+      fc.property(fc.nat(2 ** 32 - 1), fc.nat(32), (address, bits) => {
+        const start = address - (address % 2 ** (32 - bits));
+        const range = (at: number) =>
+          `${[24, 16, 8, 0].map((shift) => (at >>> shift) & 255).join(".")}/${bits}`;
+        const parse = (at: number) => errorOf(parseOptions([`--${name}`, range(at)], {}));
+        expect(parse(start)).toBe("accepted");
+        if (start !== address) expect(parse(address)).toContain(`all of ${range(start)}.`);
+      }),
+      seeded,
+    );
+  },
+);
+
+test.for([
+  ["NARA_TAB_LANG", "en"],
+  ["NARA_TAB_APP", "web"],
+  ["NARA_TAB_PORTS", "80,443"],
+  ["NARA_TAB_1_PORT", "8080"],
+  ["NARA_DATA_DIR", "off"],
+] as const)("%s=%s only causes a warning", ([variable, text]) => {
+  const ofGo = { NARA_ID: "maria", NARA_SOUL: "a", NARA_ENV: "test" };
+  expect(parseOptions([], { [variable]: text, ...ofGo })).toMatchObject({
+    value: { warnings: [expect.stringContaining(`${variable} is ignored`)] },
+  });
+});
+
+test.for(["Project # 2", "$RECYCLE", "داده\u{200c}ها"])("%s is a folder once it exists", (name) => {
+  const { folder, parse } = configFile({ "data-dir": `${name}/data` });
+  const parseAll = () =>
+    [name, `${name}/data`]
+      .map((path) => parseOptions(["--data-dir", `${folder}/${path}`], {}))
+      .concat(parse())
+      .map(errorOf);
+  for (const error of parseAll()) expect(error).toContain("create that folder first");
+  mkdirSync(join(folder, name));
+  expect(parseAll()).toEqual(["accepted", "accepted", "accepted"]);
+});
+
+test("a control character in a path gets advice about JSON only in the configuration file", () => {
+  expect(errorOf(configFile({ souls: "C:\temp" }).parse())).toContain("In JSON");
+  expect(errorOf(parseOptions(["--souls", "C:\temp"], {}))).toMatch(/control character(?!.*JSON)/);
+});
+
+test("an invisible character that breaks the JSON is named, as in UTF-16 without a BOM", () => {
+  const utf16 = Buffer.from('{"port": 80}', "utf16le");
+  for (const content of [utf16, Buffer.from(utf16).swap16()])
+    expect(errorOf(configFile(content).parse())).toContain("unexpected character U+0000");
+  expect(errorOf(configFile('{"port":\u{a0}80}').parse())).toContain("character U+00A0");
 });

@@ -1,5 +1,6 @@
 /** The text of `--help`. docs/reference/options.md is generated from the same groups. */
-import { usage, variableOf } from "../../relay/options/given-options.ts";
+import { variableOf } from "../../relay/options/environment.ts";
+import { usage } from "../../relay/options/given-options.ts";
 import type { OptionRow } from "../../relay/options/option-row.ts";
 import { type OptionName, optionTable } from "./option-table.ts";
 

@@ -14,10 +14,12 @@ import {
 } from "../../nara/identity/host.ts";
 import type { QuietHours } from "../../nara/identity/preferences.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
+import { hasCanonicalHost } from "../../relay/base/network-address.ts";
 import {
   anyText,
   beforeUrl,
   highestPort,
+  invalidHostError,
   listOf,
   type OptionTable,
   off,
@@ -49,23 +51,17 @@ const explicitOnOrOff = v.pipe(
   v.picklist(["on", "off"], "must be on or off"),
   v.transform((text) => text === "on"),
 );
-const isWebUrl = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text);
+const isWebUrl = (text: string): boolean =>
+  /^https?:\/\/\S+$/i.test(text) &&
+  URL.canParse(text) &&
+  hasCanonicalHost(text) &&
+  !/^https?:\/\/https?:?\//i.test(text);
 const contact = parsedBy((text) => {
   if (!isWebUrl(text) && !v.is(v.pipe(v.string(), v.rfcEmail()), text))
     return err("must be an email address, or a URL that starts with https:// or http://");
   const fits = Buffer.byteLength(text) <= maxContactLength;
   return fits ? ok(text) : err(`must be at most ${maxContactLength} characters long`);
 });
-
-const folderOrOff = v.union([
-  off,
-  v.pipe(v.string(), v.nonEmpty("must be the path of a folder, or off")),
-]);
-const soulsFile = parsedBy((text) =>
-  text === "off" || text === ""
-    ? err("must be the path of a file. To store nothing on disk, use --data-dir off")
-    : ok(text),
-);
 
 /** A named memory profile, or the maximum number of events per resident. */
 const memory = v.union(
@@ -99,7 +95,8 @@ const quietHours = v.pipe(
 
 const natsUrl = parsedBy((text) => {
   const parsed = parseNatsUrl(text);
-  return parsed.ok ? ok(text) : parsed;
+  if (!parsed.ok) return parsed;
+  return hasCanonicalHost(parsed.value.url.href) ? ok(text) : err(invalidHostError);
 });
 
 /** A cluster opens no MQTT port, because a client cannot know which server to connect to. */
@@ -119,7 +116,7 @@ export const optionTable = {
     defaultValue: "1883",
     platformDefault: "off",
     defaultWith: offInCluster,
-    help: "TCP port of the built-in MQTT broker, for Go naras and MQTT tools; if the default port is in use, the server runs without one",
+    help: "TCP port of the built-in MQTT broker, for Go naras and MQTT tools; unless this is set, it listens on loopback only, and is skipped if it is in use",
     schema: v.union(
       [off, wholeNumber(0, highestPort, ", or off")],
       `must be an integer from 0 to ${highestPort}, or off`,
@@ -137,7 +134,7 @@ export const optionTable = {
     isList: true,
     help: "ES modules with services for all residents, comma-separated; the default export is a service or an array of services",
     schema: listOf(anyText),
-    isPath: true,
+    pathKind: "file",
   },
   "village-size": {
     value: "N|off",
@@ -153,8 +150,10 @@ export const optionTable = {
     value: "FOLDER|off",
     defaultValue: defaultDataDir,
     help: "folder for persistent data; off: lose everything at exit, and offer no sync, notifications or abuse reports",
-    schema: folderOrOff,
-    isPath: true,
+    keywordAdvice: "To store nothing on disk, write off",
+    schema: v.union([off, anyText]),
+    pathKind: "folder",
+    allowsOff: true,
   },
   "max-users": {
     value: "N",
@@ -166,8 +165,9 @@ export const optionTable = {
     selectsData: true,
     value: "FILE",
     help: "read the residents' souls (secret keys) from FILE instead of the store",
-    schema: soulsFile,
-    isPath: true,
+    keywordAdvice: "To store nothing on disk, use --data-dir off",
+    schema: anyText,
+    pathKind: "file",
   },
   contact: {
     allowsAtSign: true,
@@ -184,7 +184,7 @@ export const optionTable = {
     value: "FILE",
     help: "file of names, public keys and IP addresses to block, one per line, in addition to the block command (default: blocklist in the data folder)",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "memory-mode": {
     value: "MODE|EVENTS",
@@ -214,7 +214,7 @@ export const optionTable = {
   "persist-residents": {
     value: "on|off",
     defaultValue: "on",
-    help: "persist the residents' events and known peers across restarts; off: keep them in memory only",
+    help: "persist the residents' events, notes and known peers across restarts; off: keep them in memory only",
     schema: explicitOnOrOff,
   },
   strangers: {
@@ -233,13 +233,13 @@ export const optionTable = {
     value: "FILE",
     help: "import events into the residents at startup, from a JSON Lines file",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "export-events": {
     value: "FILE",
     help: "export the residents' events to a JSON Lines file at shutdown and on SIGUSR2",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   nats: {
     selectsData: true,
@@ -283,7 +283,7 @@ export const optionTable = {
     value: "FILE",
     help: "NATS NKey seed file",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "nats-creds": {
     selectsData: true,
@@ -291,7 +291,7 @@ export const optionTable = {
     value: "FILE",
     help: "NATS credentials file (JWT and NKey seed)",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "nats-tlsca": {
     selectsData: true,
@@ -299,7 +299,7 @@ export const optionTable = {
     value: "FILE",
     help: "CA certificates for verifying NATS, in PEM format, instead of the public CAs",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "nats-tlscert": {
     selectsData: true,
@@ -307,7 +307,7 @@ export const optionTable = {
     value: "FILE",
     help: "NATS client certificate in PEM format",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "nats-tlskey": {
     selectsData: true,
@@ -315,7 +315,7 @@ export const optionTable = {
     value: "FILE",
     help: "private key of the NATS client certificate",
     schema: anyText,
-    isPath: true,
+    pathKind: "file",
   },
   "nats-tlsfirst": {
     selectsData: true,

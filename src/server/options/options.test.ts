@@ -313,6 +313,18 @@ test("with PORT, the server opens only that port, on all interfaces", () => {
   expect(errorOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
 });
 
+test.each([
+  ["", {}, "127.0.0.1"],
+  ["--host ::1", {}, "::1"],
+  ["--host 0.0.0.0", {}, "127.0.0.1"],
+  ["--host ::", {}, "127.0.0.1"],
+  ["--host 192.0.2.7 --public-url https://a.example", {}, "127.0.0.1"],
+  ["--host 0.0.0.0 --plaza-tcp 1883", {}, "0.0.0.0"],
+  ["--host 0.0.0.0", { NARA_TAB_PLAZA_TCP: "1884" }, "0.0.0.0"],
+])("with '%s' and %o, the MQTT port listens on %s", (line, environment, host) => {
+  expect(optionsOf(line, environment).plazaTcpHost).toBe(host);
+});
+
 test("explicit options override the defaults that PORT implies", () => {
   const line = "--port 9000 --plaza-tcp 1883 --mesh-host a.example --public-url https://a.example";
   expect(optionsOf(line, { PORT: "3000" })).toMatchObject({

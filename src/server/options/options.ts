@@ -8,11 +8,9 @@ import { join } from "node:path";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { defaultPreferences, type NaraPreferences } from "../../nara/identity/preferences.ts";
 import { interfaceAddresses } from "../../relay/admission/host-and-origin.ts";
-import {
-  type Environment,
-  type GivenOptions,
-  readProgramOptions,
-} from "../../relay/options/given-options.ts";
+import { isLoopbackHost } from "../../relay/base/network-address.ts";
+import type { Environment } from "../../relay/options/environment.ts";
+import { type GivenOptions, readProgramOptions } from "../../relay/options/given-options.ts";
 import type { OptionValues } from "../../relay/options/option-row.ts";
 import { deriveRelayOptions, type RelayOptions } from "../../relay/options/options.ts";
 import {
@@ -43,6 +41,8 @@ interface DerivedOptions {
   readonly preferences: NaraPreferences;
   /** Whether the operator has chosen the MQTT port, so that the server must not run without it. */
   readonly isPlazaTcpRequired: boolean;
+  /** The MQTT port bypasses any login proxy, so it follows `--host` only if the operator has chosen it. */
+  readonly plazaTcpHost: string;
   /** Undefined if all naras share one village. */
   readonly villageSize: number | undefined;
   /** Whether the operator has chosen the village size, so that plugins must not change it. */
@@ -51,6 +51,8 @@ interface DerivedOptions {
   readonly dataDir: string | undefined;
   /** The file of `--souls`, whose souls override the stored ones. Undefined in a cluster. */
   readonly soulsFile: string | undefined;
+  /** Whether the operator has named the blocklist file, so that it must exist. */
+  readonly isBlocklistRequired: boolean;
 }
 
 export type ServerCommand = ParsedCommand<Options>;
@@ -132,6 +134,7 @@ function optionsFrom(given: GivenOptions, values: Values & RelayOptions): Option
     ...values,
     plazaTcp: values.plaza.length === 0 ? values.plazaTcp : undefined,
     isPlazaTcpRequired: given.has("plaza-tcp"),
+    plazaTcpHost: given.has("plaza-tcp") || isLoopbackHost(values.host) ? values.host : "127.0.0.1",
     // Villages require the built-in broker, because this server cannot partition an external
     // broker.
     villageSize: values.plaza.length === 0 ? values.villageSize : undefined,
@@ -145,6 +148,7 @@ function optionsFrom(given: GivenOptions, values: Values & RelayOptions): Option
     dataDir,
     persistResidents: values.persistResidents && (isInCluster || dataDir !== undefined),
     soulsFile: isInCluster ? undefined : souls,
+    isBlocklistRequired: given.has("blocklist"),
     blocklist: values.blocklist ?? (dataDir && join(dataDir, "blocklist")),
   };
 }

@@ -18,7 +18,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const tease = (index: number): SyncEvent =>
   newSyncEvent("social", BigInt(index + 1), { type: "tease", actor: "alice", target: "bob" });
 const textOf = (events: readonly SyncEvent[]) => [...dumpLines(events)].join("");
-const fileWith = (text: string): string => {
+const fileWith = (text: string | Uint8Array): string => {
   const file = join(folder, "memories.jsonl");
   writeFileSync(file, text);
   return file;
@@ -109,4 +109,11 @@ test("the export is skipped until all residents have finished the import", async
   await Promise.all([eventFiles.restore("alice", alice), eventFiles.restore("bob", bob)]);
   await eventFiles.write([alice, bob]);
   expect(readFileSync(file, "utf8")).toBe(textOf([tease(1), tease(0)]));
+});
+
+test("an import file that is not UTF-8 is refused before the server starts", async () => {
+  const importEvents = fileWith(Buffer.from(`\u{feff}${textOf([tease(0)])}`, "utf16le"));
+  expect(await eventFilesWith({ importEvents }).checkFiles()).toMatchObject({
+    error: expect.stringContaining("is not UTF-8"),
+  });
 });

@@ -22,7 +22,7 @@ import {
   restoreDump,
 } from "../../nara/sync/dump.ts";
 import { countUnprovedCheckpoints } from "../../nara/trust/checkpoint-proof.ts";
-import { errorReason } from "../../relay/base/text-file.ts";
+import { checkTextFile, errorReason } from "../../relay/base/text-file.ts";
 import { replaceFile } from "../base/file-system.ts";
 import type { Options } from "../options/options.ts";
 
@@ -44,11 +44,8 @@ export function createEventFiles({ options, log, residentCount }: EventFilesDeps
   return {
     /** Returns an error if the import file cannot be read, or the export file cannot be written. */
     async checkFiles(): Promise<Result<void>> {
-      try {
-        if (source !== undefined) await access(source, constants.R_OK);
-      } catch (error) {
-        return err(`import file ${source} cannot be read${reasonInBrackets(error)}`);
-      }
+      const checked = source === undefined ? undefined : await checkTextFile(source);
+      if (checked?.ok === false) return err(`import file ${source} ${checked.error}`);
       return target === undefined ? ok(undefined) : checkExportFile(target, soulsFile);
     },
 

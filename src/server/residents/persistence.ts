@@ -7,34 +7,39 @@
  * Invariants:
  * - Each village has one stored state, which holds each event once and one summary per nara.
  * - The summaries are never older than the events, so a restored event is not counted twice.
+ * - What a resident confirms is stored first: an event in the journal (journal.ts), and a note in
+ *   an entry of its own (stored-notes.ts). The journal is emptied once the state covers it.
  * - A stored event stays stored until all residents have been restored. A failed read is retried.
- * - Nothing is restored with a time in the future, and a short run with a slow clock neither loses
- *   nor backdates stored data (future-state.ts).
+ * - Nothing is restored with a time in the future, except that an author's clock may be as fast as
+ *   ingestion allows. A short run with a slow clock neither loses nor backdates stored data
+ *   (future-state.ts).
  * - A run without a plugin does not lose that plugin's events.
- * - The signer of an event is stored before the event, which reserves its name (stored-signers.ts).
+ * - The signer of an event is stored before or with the event, which reserves its name
+ *   (stored-signers.ts).
  */
 
 import pLimit from "p-limit";
+import { maxFutureNs } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { BootstrapPeer, Cancel, Clock, ErasedNaras, Log } from "../../nara/base/ports.ts";
-import type { Result } from "../../nara/base/result.ts";
-import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { labelOf } from "../../nara/events/service-event.ts";
 import {
   carriedKeyOf,
   decodeSyncEvent,
   embedsKey,
   encodeSyncEvent,
+  isLasting,
   mentionsOf,
   namesIn,
   type SyncEvent,
 } from "../../nara/events/sync-event.ts";
 import { type LifeSummary, livenessTtlMs } from "../../nara/life/evidence.ts";
+import { isHeartbeatEvent } from "../../nara/life/go-naras.ts";
 import type { Nara } from "../../nara/nara.ts";
+import { stashService } from "../../nara/services/stash/stash.ts";
 import type { EventArchive } from "../../nara/sync/dump.ts";
 import {
   type Acquaintance,
-  acquaintanceType,
   listAcquaintances,
   medianEntries,
   pinAcquaintance,
@@ -42,9 +47,11 @@ import {
 import type { NameOwner } from "../../relay/base/name-registry.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { createChunkedList } from "../store/chunked-list.ts";
-import { onStoreError, retryOnStoreError } from "../store/failures.ts";
-import type { Store, Table } from "../store/store.ts";
+import { ignoreStoreError, onStoreError, retryOnStoreError } from "../store/failures.ts";
+import { decodeSummary, encodeSummary } from "../store/records.ts";
+import type { Store, Table, WriteResult } from "../store/store.ts";
 import { locateBackup, openSignerList } from "../store/stored-signers.ts";
+import { tables } from "../store/tables.ts";
 import {
   clampLife,
   type FutureState,
@@ -53,8 +60,10 @@ import {
   reinstateLife,
   withStoredTimes,
 } from "./future-state.ts";
+import { openJournal } from "./journal.ts";
+import { openNoteArchive } from "./stored-notes.ts";
 
-type SavedResident = Pick<Nara, "name" | "runtime"> & EventArchive;
+type SavedResident = Pick<Nara, "name" | "runtime" | "useEventStorage"> & EventArchive;
 
 export interface ResidentStateDeps {
   /**
@@ -75,8 +84,8 @@ export interface ResidentStateDeps {
 /** The persisted events and acquaintances of one village's residents. */
 export interface ResidentState {
   /**
-   * Restores a resident. Await it before the resident starts: all keys and lives are restored by
-   * then. A large set of events continues to load in the background, and the resident serves no
+   * Restores a resident. Await it before the resident starts: all keys, lives and notes are
+   * restored by then. A large set of events continues to load in the background, and the resident serves no
    * history until it has all of them.
    */
   restore(resident: SavedResident): Promise<void>;
@@ -104,7 +113,7 @@ const eventsPerBatch = 2000;
  * The first write of the state waits until the residents have connected and sent their hey_there.
  */
 const firstWriteMs = 20_000;
-/** The interval between writes of the state, and so the most that a crash can lose. */
+/** The interval between writes of the state. A crash loses at most the unconfirmed events of one. */
 export const writeIntervalMs = 60_000;
 
 /** Calls `write` soon after the residents' start, and then periodically until it is cancelled. */
@@ -128,11 +137,9 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   const { table: villageTable, prefix } = locateBackup(deps.store, village);
   const abandoned = new AbortController();
   const { signal } = abandoned;
-  const table: Table = {
-    ...villageTable,
-    put: async (key, value) => (signal.aborted ? "failed" : villageTable.put(key, value)),
-    delete: async (key) => !signal.aborted && villageTable.delete(key),
-  };
+  const table = writableUntil(signal, villageTable);
+  const noteTable = writableUntil(signal, deps.store.table(tables.stashes));
+  const journal = openJournal({ table, prefix, clock });
   const summaryList = createChunkedList<Acquaintance>({
     table,
     clock,
@@ -140,7 +147,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     timeOf: ({ life }) => life.lastSeenMs,
     versionOf: encodeSummary,
     encode: encodeSummary,
-    decode: (line) => valueIn(decodeGo(acquaintanceType, line)),
+    decode: decodeSummary,
   });
   const eventList = createChunkedList<SyncEvent>({
     table,
@@ -152,7 +159,10 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     versionOf: (event) =>
       event.kind === "checkpoint" ? `${event.id} ${event.payload.voter_ids}` : event.id,
     encode: encodeSyncEvent,
-    decode: (line) => valueIn(decodeSyncEvent(line)),
+    decode(line) {
+      const decoded = decodeSyncEvent(line);
+      return decoded.ok ? decoded.value : undefined;
+    },
   });
 
   const signerList = openSignerList({ table, prefix }, { ...deps, village });
@@ -216,10 +226,16 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     [future.summaries, future.events] = [[], []];
   };
 
+  /** The events that an earlier run has confirmed after its last write of the state. */
+  let journalled: readonly SyncEvent[] = [];
+
   const readSummaries = async () => {
     const { items, damaged } = await summaryList.read();
     if (damaged > 0) log("warn", `ignored corrupt summaries (${damaged})`);
-    const entries = medianEntries(items);
+    const recent = await journal.read();
+    if (recent.damaged > 0) log("warn", `ignored corrupt lines of the journal (${recent.damaged})`);
+    journalled = recent.events;
+    const entries = withNewKeys(medianEntries(items), recent.summaries);
     for (const { name, publicKey } of entries)
       if (keys.some((key) => key.name === name && key.publicKey !== publicKey)) rekeyed.add(name);
     const nowMs = msOf(clock.nowNs());
@@ -237,15 +253,18 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     if (damaged > 0) log("warn", `ignored corrupt events (${damaged})`);
     // Restore the newest events first, because a user who reconnects immediately needs those.
     // Events that carry a public key go before all others.
-    const newestFirst = items
+    const newestFirst = [...items, ...journalled]
       .filter((event) => !mentionsOf(event).some((name) => rekeyed.has(name)))
       .reverse();
     const ordered = [
       ...newestFirst.filter(embedsKey),
       ...newestFirst.filter((event) => !embedsKey(event)),
     ];
-    future.events = findFuture("events", ordered, ({ tsNs }) => msOf(tsNs));
-    return ordered.filter(({ tsNs }) => msOf(tsNs) <= restoredUntilMs);
+    // A visitor's clock may be fast. Withholding its withdrawal would bring the older entry back.
+    const timeOf = (event: SyncEvent): number =>
+      msOf(event.tsNs - (isLasting(event) && !isResident(event.emitter) ? maxFutureNs : 0n));
+    future.events = findFuture("events", ordered, timeOf);
+    return ordered.filter((event) => timeOf(event) <= restoredUntilMs);
   };
 
   /** Yields nothing if the state is abandoned first, which is safe because no write follows. */
@@ -261,16 +280,20 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   const eventsRead = summaries.then(async () => {
     const events = await readWithRetries(readEvents);
     const signers = signersOf([...events, ...future.events], await summaries);
-    await retryOnStoreError(clock, () => signerList.restore(signers), signal);
+    const authors = signersOf(journalled.filter(isServiceEvent), []);
+    journalled = [];
+    await retryOnStoreError(clock, () => signerList.restore(signers, authors), signal);
     unrestored = events;
   });
+  /** The residents whose keys and lives are restored, and those that also have their events. */
+  const prepared: SavedResident[] = [];
   const restored: SavedResident[] = [];
   const writeMutex = pLimit(1);
 
   const findUndeclared = (all: readonly SyncEvent[], { runtime }: SavedResident) => {
     const declared = runtime.serviceKinds.labels();
     const found = all
-      .filter((event) => event.kind === "service")
+      .filter(isServiceEvent)
       .filter(({ payload }) => !declared.includes(labelOf(payload)));
     const labels = [...new Set(found.map(({ payload }) => labelOf(payload)))].join(", ");
     if (found.length > 0)
@@ -339,8 +362,10 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       .catch(onStoreError(() => false));
   };
 
-  const write = async (residents: readonly SavedResident[]): Promise<void> => {
-    if (residents.length === 0) return;
+  /** Resolves with whether the events have been written. */
+  const write = async (residents: readonly SavedResident[]): Promise<boolean> => {
+    if (residents.length === 0) return false;
+    const emptyJournal = journal.mark();
     const isComplete = restored.length === keys.length && residents.length === keys.length;
     if (future.summaries.length + future.events.length > 0)
       await reviewFuture(residents, isComplete);
@@ -354,6 +379,30 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       (shared === undefined ||
         ((await writeSigners(shared, merged)) && (await eventList.write(shared))));
     if (!isWritten) log("error", "the residents' state cannot be written");
+    if (!isWritten || shared === undefined) return false;
+    await emptyJournal().catch(ignoreStoreError);
+    return true;
+  };
+
+  /** Restores a resident's notes, and from then on stores all that it confirms. */
+  const connectStorage = async ({ runtime, useEventStorage }: SavedResident): Promise<void> => {
+    const onDamaged = () => log("warn", "ignored a corrupt note");
+    const { keyring, me } = runtime;
+    const readNotes = () =>
+      openNoteArchive({ table: noteTable, clock, keyring, publicKey: me.publicKey, onDamaged });
+    const archive = await retryOnStoreError(clock, readNotes, signal);
+    if (archive !== undefined) runtime.apiOf(stashService).useArchive(archive);
+    useEventStorage({
+      saveEvent(event) {
+        const names = namesIn(event).filter((name) => !isResident(name) && runtime.lives.has(name));
+        // Without its heartbeat, a nara would pass for a Go nara, and delay the residents' return.
+        const events = names.flatMap(
+          (name) => runtime.ledger.targeting("social", name).findLast(isHeartbeatEvent) ?? [],
+        );
+        return journal.append(event, { summaries: listAcquaintances(runtime, names), events });
+      },
+      saveLedger: () => writeMutex(() => write([...prepared])),
+    });
   };
 
   return {
@@ -362,19 +411,51 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       for (const entry of await summaries)
         if (pinAcquaintance(keyring, entry))
           lives.restore(entry.name, entry.life, entry.stoppedByMs);
+      await connectStorage(resident);
+      prepared.push(resident);
       await new Promise<void>((resolve) => {
         const cancel = clock.after(maxRestoreWaitMs, resolve);
         void resident.whileRestoring(restoreEvents(resident)).then(cancel).then(resolve);
       });
     },
-    write(residents: readonly SavedResident[]): Promise<void> {
-      return writeMutex(() => write([...residents]));
+    async write(residents: readonly SavedResident[]): Promise<void> {
+      await writeMutex(() => write([...residents]));
     },
     abandon() {
       abandoned.abort();
     },
   };
 }
+
+/**
+ * Returns a table whose writes fail once `signal` has aborted. So does a write that ends after that,
+ * because the village's next server may already have read the table.
+ */
+function writableUntil(signal: AbortSignal, table: Table): Table {
+  const guard = async (write: () => Promise<WriteResult>): Promise<WriteResult> => {
+    const result = signal.aborted ? "failed" : await write();
+    return signal.aborted ? "failed" : result;
+  };
+  return {
+    ...table,
+    put: (key, value) => guard(() => table.put(key, value)),
+    create: (key, value) => guard(() => table.create(key, value)),
+    delete: async (key) => !signal.aborted && table.delete(key),
+  };
+}
+
+/**
+ * Adds the journal's summaries of the naras and keys that the state lacks. The others are ignored,
+ * because they are the view of a single resident.
+ */
+function withNewKeys(stored: readonly Acquaintance[], recent: readonly Acquaintance[]) {
+  const byName = new Map(stored.map((entry) => [entry.name, entry]));
+  for (const entry of recent)
+    if (byName.get(entry.name)?.publicKey !== entry.publicKey) byName.set(entry.name, entry);
+  return [...byName.values()];
+}
+
+const isServiceEvent = (event: SyncEvent) => event.kind === "service";
 
 /** Returns the signers of the events. A key is in a summary, or in one of the signer's events. */
 function signersOf(events: readonly SyncEvent[], summaries: readonly Acquaintance[]): NameOwner[] {
@@ -416,8 +497,3 @@ function withKnownVotes(event: SyncEvent, isKnown: (id: string) => boolean): Syn
   };
   return { ...event, payload };
 }
-
-const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType, entry);
-
-const valueIn = <Value>(decoded: Result<Value, unknown>): Value | undefined =>
-  decoded.ok ? decoded.value : undefined;

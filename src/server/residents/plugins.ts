@@ -2,7 +2,9 @@
  * Loads and validates the custom services of the residents. Residents start later, and most of them
  * only on demand, so a trial run on a temporary nara detects a broken service at startup.
  */
+import nodeModule from "node:module";
 import { pathToFileURL } from "node:url";
+import { resolve } from "#plugin-hooks";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
@@ -12,7 +14,7 @@ import { mintIdentity } from "../../nara/identity/identity.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { validateCustomTopics } from "../../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../../nara/runtime/service.ts";
-import { errorCode, readTextFile } from "../../relay/base/text-file.ts";
+import { readTextFile } from "../../relay/base/text-file.ts";
 import type { Options } from "../options/options.ts";
 import { createResidentNara } from "./node-host.ts";
 
@@ -29,6 +31,7 @@ export async function loadServices(
   const services = [...fromProgram];
   const checked = await validateServices(services);
   if (!checked.ok) return err(`invalid service: ${checked.error}`);
+  if (files.length > 0) registerPluginHooks();
   for (const file of files) {
     const imported = await importPlugin(file);
     if (!imported.ok) return err(`plugin ${file} ${imported.error}`);
@@ -56,6 +59,13 @@ export function withVillagesFor(services: readonly Service[], options: Options, 
   return options;
 }
 
+/** Node 20 has only `register`, which newer versions deprecate. */
+function registerPluginHooks(): void {
+  const { registerHooks } = nodeModule as { registerHooks?: (hooks: object) => void };
+  if (registerHooks) registerHooks({ resolve });
+  else nodeModule.register("#plugin-hooks", import.meta.url);
+}
+
 /** An error is the part of a sentence that follows the file's name. */
 async function importPlugin(file: string): Promise<Result<readonly Service[]>> {
   const source = readTextFile(file);
@@ -66,12 +76,7 @@ async function importPlugin(file: string): Promise<Result<readonly Service[]>> {
     if (exported.every(isService)) return ok(exported);
     return err("must have a service or an array of services as its default export");
   } catch (error) {
-    const message = errorMessage(error);
-    if (errorCode(error) === "ERR_MODULE_NOT_FOUND" && message.includes("package 'nara-tab'"))
-      return err(
-        'cannot import "nara-tab". Move it into the folder of nara-tab, or into a project that depends on nara-tab (docs/how-to/hosting.md)',
-      );
-    return err(`failed to load: ${message}`);
+    return err(`failed to load: ${errorMessage(error)}`);
   }
 }
 

@@ -115,8 +115,10 @@ export function createDailyQuota(
 }
 
 const checkIntervalMs = 60_000;
+/** The usage ratio from which the operator is warned. */
+export const nearlyFullRatio = 0.8;
 /** Usage ratios at which a warning is logged, highest first. */
-const thresholds = [1, 0.9, 0.8];
+const thresholds = [1, 0.9, nearlyFullRatio];
 
 /**
  * Periodically checks the usage of all tables, and logs a warning before one is full, because a

@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
@@ -7,6 +8,7 @@ import type { Table } from "./store.ts";
 import { tables } from "./tables.ts";
 
 const hourMs = 3_600_000;
+const slots = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 
 /** Sets up a chunked list whose items are timestamps, optionally followed by padding. */
 function openTable() {
@@ -60,6 +62,27 @@ test("every stored value stays below 1 MiB, however many items share a period", 
   await list.write(items.slice(0, 1));
   expect((await open()).items).toHaveLength(1);
 });
+
+test("a write that is interrupted after any chunk loses no item that shifts between chunks", () =>
+  fc.assert(
+    fc.asyncProperty(fc.subarray(slots), fc.subarray(slots), fc.nat(3), async (was, now, puts) => {
+      const { state, open, ago } = openTable();
+      const itemsOf = (used: readonly number[]) =>
+        used.map((slot) => `${Number(ago(0)) + slot} ${"x".repeat(200_000)}`);
+      const readSlots = async () =>
+        (await open()).items.map((item) => Number.parseFloat(item) - Number(ago(0)));
+      const list = await open();
+      await list.write(itemsOf(was));
+      state.putsLeft = puts;
+      await list.write(itemsOf(now));
+      const staying = was.filter((slot) => now.includes(slot));
+      expect(await readSlots()).toEqual(expect.arrayContaining(staying));
+      state.putsLeft = Infinity;
+      await (await open()).write(itemsOf(now));
+      expect(await readSlots()).toEqual(now);
+    }),
+    { seed: 1, numRuns: 40 },
+  ));
 
 test("a write that fails while periods are being merged loses nothing, and the next write completes it", async () => {
   const { clock, table, state, open, ago } = openTable();

@@ -25,7 +25,7 @@ export interface ChunkedListDeps<Item> {
  * A chunk ends once it reaches this size. Even with the last line, it stays below the 1 MiB limit
  * for a value in NATS.
  */
-const chunkBytes = 500_000;
+export const chunkBytes = 500_000;
 
 /**
  * Stores a long list in a table as lines of text, in chunks that are partitioned by time. Old items
@@ -39,20 +39,25 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
    */
   const stored = new Map<string, string | undefined>();
   const periodIn = (key: string): string => key.slice(prefix.length + 1, key.lastIndexOf("/"));
+  const byTime = (a: Item, b: Item): number => timeOf(a) - timeOf(b);
   const digestOf = (items: readonly Item[]): string =>
     createHash("sha256").update(items.map(versionOf).sort().join()).digest("base64");
 
+  /**
+   * Items shift between chunks, so a stored chunk is overwritten only by the last new one. The others
+   * take unused keys, and a crash at any point leaves each item in some chunk.
+   */
   const writePeriod = async (period: string, items: readonly Item[]): Promise<boolean> => {
     const start = `${prefix}/${period}/`;
-    const surplus = new Set(await table.list(start));
+    const surplus = (await table.list(start)).toSorted();
     let part = 0;
-    for (const text of joinIntoChunks(
-      items.toSorted((a, b) => timeOf(a) - timeOf(b)),
-      encode,
-    )) {
+    const takeUnusedKey = (): string => {
       const key = `${start}${part++}`;
+      return surplus.includes(key) ? takeUnusedKey() : key;
+    };
+    for (const { text, isLast } of joinIntoChunks(items.toSorted(byTime), encode)) {
+      const key = (isLast && surplus.shift()) || takeUnusedKey();
       if ((await table.put(key, utf8(text))) !== "stored") return false;
-      surplus.delete(key);
     }
     for (const key of surplus) await table.delete(key);
     return true;
@@ -60,7 +65,7 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
 
   return {
     /**
-     * Reads all items, oldest chunk first, and counts corrupt lines. After a crash, an item may
+     * Reads all items, oldest first, and counts corrupt lines. After a crash, an item may
      * appear twice. It must have succeeded before `write` is called.
      */
     async read(): Promise<{ readonly items: readonly Item[]; readonly damaged: number }> {
@@ -77,7 +82,7 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
       }
       for (const [period, items] of periods)
         stored.set(period, damaged ? undefined : digestOf(items));
-      return { items: [...periods.values()].flat(), damaged };
+      return { items: [...periods.values()].flatMap((items) => items.sort(byTime)), damaged };
     },
     /**
      * Replaces the list. Must not be called concurrently. Returns false if a chunk could not be
@@ -121,17 +126,17 @@ function periodsAt(nowMs: number): (atMs: number) => string {
 function* joinIntoChunks<Item>(
   items: readonly Item[],
   encode: (item: Item) => string,
-): Generator<string> {
+): Generator<{ readonly text: string; readonly isLast: boolean }> {
   let [text, bytes] = ["", 0];
-  for (const item of items) {
+  for (const [index, item] of items.entries()) {
     const line = `${encode(item)}\n`;
     text += line;
     bytes += Buffer.byteLength(line);
-    if (bytes < chunkBytes) continue;
-    yield text;
+    const isLast = index === items.length - 1;
+    if (bytes < chunkBytes && !isLast) continue;
+    yield { text, isLast };
     [text, bytes] = ["", 0];
   }
-  if (text !== "") yield text;
 }
 
 function listAt<Item>(lists: Map<string, Item[]>, key: string): Item[] {

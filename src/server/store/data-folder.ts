@@ -12,14 +12,22 @@
  * finishes it.
  */
 
-import { accessSync, constants, lstatSync, mkdirSync } from "node:fs";
-import { link, open, rename, rm, writeFile } from "node:fs/promises";
+import {
+  accessSync,
+  constants,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  statfsSync,
+  statSync,
+} from "node:fs";
+import { link, rm, writeFile } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { dirname, join, resolve } from "node:path";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { errorCode } from "../../relay/base/text-file.ts";
-import { connectToHolder, lockFile } from "../base/file-system.ts";
+import { connectToHolder, flushFolder, lockFile, renameDurably } from "../base/file-system.ts";
 import { createDatabase, describeFailure } from "./sqlite-file.ts";
 import { checkDatabase, orDamaged, type Salvage, salvageDatabase } from "./sqlite-salvage.ts";
 import { openSqliteStore, type SqliteStoreDeps } from "./sqlite-store.ts";
@@ -50,6 +58,19 @@ export const pathsIn = (folder: string) => ({
   damaged: resolve(folder, "store.damaged"),
 });
 
+/** Returns the size of the store's files, with damaged copies, and the free space of their disk. */
+export function measureDataFolder(folder: string): Record<"usedBytes" | "freeBytes", number> {
+  const { bavail, bsize } = statfsSync(folder);
+  return { usedBytes: sizeOf(Object.values(pathsIn(folder))), freeBytes: bavail * bsize };
+}
+
+const sizeOf = (paths: readonly string[]): number =>
+  paths.reduce((sum, path) => {
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (!stats?.isDirectory()) return sum + (stats?.size ?? 0);
+    return sum + sizeOf(readdirSync(path).map((name) => join(path, name)));
+  }, 0);
+
 /**
  * Locks the data folder and opens its store, which is created or upgraded if necessary. Closing the
  * store releases the lock. An error is one line for the operator, with the remedy.
@@ -63,7 +84,8 @@ export async function openDataFolder(
   const folder = resolve(deps.folder);
   const paths = pathsIn(folder);
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    const created = mkdirSync(folder, { recursive: true, mode: 0o700 });
+    if (created !== undefined) await flushFolder(dirname(created));
     accessSync(folder, constants.W_OK);
   } catch (error) {
     return err(describeFailure(folder, error));
@@ -237,19 +259,6 @@ function assertNoOldLayout(folder: string): void {
     throw new StoreError(
       `${old} was written by an older version of nara-tab, and this version cannot read it. Move it away, or choose another folder with \`--data-dir FOLDER\``,
     );
-}
-
-/** Renames, and flushes the folder, so that a power loss cannot reorder the steps. */
-async function renameDurably(from: string, to: string): Promise<void> {
-  await rename(from, to);
-  await flushFolder(dirname(to));
-}
-
-async function flushFolder(path: string): Promise<void> {
-  // Windows cannot flush a folder.
-  if (process.platform === "win32") return;
-  const folder = await open(path);
-  await folder.sync().finally(() => folder.close());
 }
 
 /** Unlike `existsSync`, this throws if it cannot tell. */

@@ -4,17 +4,17 @@
  * data needed to draw a nara), and the souls of residents. Both the server and the admin commands
  * use them.
  */
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
-import { dirname } from "node:path";
+
 import * as v from "valibot";
 import { characters } from "../../app/base/characters.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
+import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
-import { errorReason, readTextFile } from "../../relay/base/text-file.ts";
-import { replaceFile } from "../base/file-system.ts";
+import { type Acquaintance, acquaintanceType } from "../../nara/trust/acquaintances.ts";
+import { linesOf } from "../../relay/base/text-file.ts";
 import { limits } from "../base/limits.ts";
 import { compareAndSwap, DamagedEntryError, decodeEntry, decodeJson, type Store } from "./store.ts";
 import { tables } from "./tables.ts";
@@ -79,54 +79,67 @@ export async function readAppearance(
   return stored && decodeJson(appearanceSchema, stored);
 }
 
-/**
- * Formats souls as `name soul` lines: the syntax of a souls file, and of the table `souls`, which
- * has one entry per village.
- */
-export const formatSouls = (residents: readonly Identity[]): string =>
-  residents.map(({ name, soulText }) => `${name} ${soulText}\n`).join("");
+/** In a souls file, the last word of a line whose soul is meant to run under another name than its own. */
+export const unboundMark = "unbound";
 
 /**
- * Reads a souls file. A missing file yields an empty list. Errors name the file and the line, but
- * never quote a soul, because souls are secret.
+ * Formats souls as `name soul` lines: the syntax of the table `souls`, which has one entry per
+ * village. Only a souls file marks unbound souls.
  */
-export function readSoulsFile(file: string): Result<readonly Identity[]> {
-  const text = readTextFile(file, "");
-  if (!text.ok) return err(`souls file ${file} ${text.error}`);
-  const parsed = parseSouls(text.value);
-  return parsed.ok ? parsed : err(`souls file ${file}, ${parsed.error}`);
+export const formatSouls = (
+  residents: readonly Identity[],
+  { marksUnbound = false } = {},
+): string =>
+  residents
+    .map(
+      ({ name, soulText, bondValid }) =>
+        `${name} ${soulText}${marksUnbound && !bondValid ? ` ${unboundMark}` : ""}\n`,
+    )
+    .join("");
+
+export interface SoulLine {
+  readonly number: number;
+  /** Empty if the line has only a soul. */
+  readonly givenName: string;
+  readonly isMarkedUnbound: boolean;
+  readonly resident: Identity;
 }
 
 /**
- * Parses lines of the form `soul` or `name soul`, and skips empty lines and `#` comments. Errors
+ * Parses lines of the form `[name] soul [unbound]`, and skips empty lines and `#` comments. Errors
  * start with the line number.
  */
-export function parseSouls(text: string): Result<readonly Identity[]> {
-  const residents: Identity[] = [];
-  for (const [index, line] of text.split("\n").entries()) {
-    const words = line.trim().split(/\s+/);
-    if (words[0] === "" || words[0]?.startsWith("#")) continue;
-    const resident = parseResident(words);
+export function parseSoulLines(text: string): Result<readonly SoulLine[]> {
+  const lines: SoulLine[] = [];
+  for (const [index, line] of linesOf(text).entries()) {
+    const words = line
+      .replace(/(^|\s)#.*/, "")
+      .trim()
+      .split(/\s+/);
+    if (words[0] === "") continue;
     const at = `line ${index + 1}`;
-    if (!resident.ok) return err(`${at}: ${resident.error}`);
-    const { name } = resident.value;
-    if (residents.some((other) => other.name === name)) {
-      return err(`${at}: duplicate name "${name}"`);
-    }
-    residents.push(resident.value);
+    const isMarkedUnbound = words.at(-1) === unboundMark;
+    const [soulText = "", givenName = "", extra] = words
+      .toReversed()
+      .slice(isMarkedUnbound ? 1 : 0);
+    if (extra !== undefined) return err(`${at}: expected \`soul\` or \`name soul\``);
+    const soul = parseSoul(soulText);
+    if (!soul.ok) return err(`${at}: not a soul (${soul.error})`);
+    const resident = identityNamed(soul.value, givenName);
+    if (resident === undefined) return err(`${at}: its name is not 1 to 63 of a–z, 0–9 and “-”`);
+    if (lines.some((other) => other.resident.name === resident.name))
+      return err(`${at}: duplicate name "${resident.name}"`);
+    lines.push({ number: index + 1, givenName, isMarkedUnbound, resident });
     const maxResidents = limits.hosting.residents;
-    if (residents.length > maxResidents) return err(`${at}: more than ${maxResidents} souls`);
+    if (lines.length > maxResidents) return err(`${at}: more than ${maxResidents} souls`);
   }
-  return ok(residents);
+  return ok(lines);
 }
 
-function parseResident(words: readonly string[]): Result<Identity> {
-  if (words.length > 2) return err("expected `soul` or `name soul`");
-  const parsed = parseSoul(words.at(-1) ?? "");
-  if (!parsed.ok) return err(`not a soul (${parsed.error})`);
-  const [givenName = ""] = words.slice(0, -1);
-  const resident = identityNamed(parsed.value, givenName);
-  return resident === undefined ? err("its name is not 1 to 63 of a–z, 0–9 and “-”") : ok(resident);
+/** Parses an entry of the table `souls`. */
+export function parseSouls(text: string): Result<readonly Identity[]> {
+  const lines = parseSoulLines(text);
+  return lines.ok ? ok(lines.value.map(({ resident }) => resident)) : lines;
 }
 
 /**
@@ -147,22 +160,11 @@ export async function openVillageSouls(store: Store, village: number) {
   };
 }
 
-/** Writes a souls file atomically. If the file or its folder is new, only the owner can read it. */
-export async function writeSoulsFile(
-  file: string,
-  souls: readonly Identity[],
-  mode: "append" | "replace",
-): Promise<Result<void>> {
-  try {
-    // Add a newline, because the existing file may not end with one.
-    const start =
-      mode === "append" && existsSync(file)
-        ? `${readFileSync(file, "utf8")}\n`
-        : "# Whoever has one of these souls is that nara.\n";
-    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    await replaceFile(file, start + formatSouls(souls), 0o600);
-    return ok(undefined);
-  } catch (error) {
-    return err(`souls file ${file} cannot be written (${errorReason(error)})`);
-  }
+/** Encodes what residents know about a nara as one line of their persisted state. */
+export const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType, entry);
+
+/** Returns undefined for any other line, such as an event. */
+export function decodeSummary(line: string): Acquaintance | undefined {
+  const decoded = line.startsWith('{"name":') ? decodeGo(acquaintanceType, line) : undefined;
+  return decoded?.ok ? decoded.value : undefined;
 }

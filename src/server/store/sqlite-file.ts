@@ -59,13 +59,14 @@ const schema = `
 `;
 
 /**
- * A commit is on the disk when it returns, deleted rows are overwritten with zeros, and no statement
+ * A commit is on the disk when it returns (on macOS, that takes `fullfsync`), deleted rows are overwritten with zeros, and no statement
  * needs the system's temporary folder, which may be read-only. The log grows while another program
  * reads, and later writes shrink it to about the size at which SQLite checkpoints it.
  */
 const connectionSettings = `
   PRAGMA busy_timeout = ${limits.connection.deadlineMs};
   PRAGMA synchronous = FULL;
+  PRAGMA fullfsync = ON;
   PRAGMA secure_delete = ON;
   PRAGMA temp_store = MEMORY;
   PRAGMA journal_size_limit = ${4 * 1024 * 1024};
@@ -227,14 +228,30 @@ const require = createRequire(import.meta.url);
 const connect = (file: string, options = {}): SqliteDatabase =>
   new (require(resolveDriver()).DatabaseSync)(file, options);
 
-/** `node:sqlite` is missing in Node 20, and experimental in Node 22. The package has the same API. */
+/**
+ * Chooses between Node's driver and a package with the same API. `node:sqlite` is missing in Node
+ * 20, and experimental in Node 22. SQLite up to 3.51.2, which Node has before 24.15, can corrupt a
+ * WAL database if two connections write and checkpoint at once, as a server and a command may.
+ */
+export function chooseDriver({
+  node,
+  sqlite = "0",
+}: {
+  node: string;
+  sqlite?: string | undefined;
+}): string {
+  const [major = 0, minor = 0, patch = 0] = sqlite.split(".").map(Number);
+  const isFixed = major * 1e6 + minor * 1e3 + patch >= 3_051_003;
+  return Number.parseInt(node, 10) >= 24 && isFixed ? "node:sqlite" : "@photostructure/sqlite";
+}
+
 function resolveDriver(): string {
-  if (Number.parseInt(process.versions.node, 10) >= 24) return "node:sqlite";
+  const driver = chooseDriver(process.versions);
   try {
-    return require.resolve("@photostructure/sqlite");
+    return require.resolve(driver);
   } catch {
     throw new StoreError(
-      `Node ${process.version} needs the optional dependency @photostructure/sqlite. Install it, or use Node 24 or later`,
+      `Node ${process.version} needs the optional dependency ${driver}. Install it, or use Node 24.15 or later`,
     );
   }
 }

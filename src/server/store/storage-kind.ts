@@ -1,7 +1,7 @@
 /** Finds out whether the stored data would survive a redeployment, for `nara-tab doctor`. */
 
 import { access, constants, realpath } from "node:fs/promises";
-import { readTextFile } from "../../relay/base/text-file.ts";
+import { readTextFileLossy } from "../../relay/base/text-file.ts";
 import type { StorageKind } from "../../relay/web/diagnostics.ts";
 import { pathsIn } from "./data-folder.ts";
 import type { Store } from "./store.ts";
@@ -17,7 +17,7 @@ export async function findStorageKind(
     // An open database keeps working after it was deleted or protected, but only until a restart.
     const database = await realpath(pathsIn(dataDir).database);
     await Promise.all([dataDir, database].map((path) => access(path, constants.W_OK)));
-    const mounts = readTextFile("/proc/self/mountinfo");
+    const mounts = readTextFileLossy("/proc/self/mountinfo");
     return classifyLocation(database, mounts.ok ? mounts.value : "");
   } catch {
     return "unwritable";

@@ -37,8 +37,8 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       const { store, table } = await open(4);
       for (const key of ["a", "b", "b", "c"]) await table.put(key, one);
       await table.delete("a");
-      expect(await table.usage()).toEqual({ entries: 2, ratio: 0.5 });
-      expect([...(await store.usage())]).toEqual([
+      expect(await table.usage()).toMatchObject({ entries: 2, ratio: 0.5 });
+      expect([...(await store.usage())]).toMatchObject([
         [expect.stringMatching(/^parcels/), { entries: 2, ratio: 0.5 }],
       ]);
     });

@@ -83,6 +83,8 @@ export interface TableUsage {
   readonly entries: number;
   /** The utilisation from 0 to 1, by entries or by bytes, whichever is higher. */
   readonly ratio: number;
+  /** The size of one replica. Only NATS knows it, because SQLite stores all tables in one file. */
+  readonly bytes?: number;
 }
 
 export interface Store {

@@ -26,7 +26,7 @@ test.each([1, 2])(
         village,
         residents: [],
       });
-      await list.restore(month === 0 ? [] : signers);
+      await list.restore(month === 0 ? [] : signers, []);
       await list.write(signers, new Set(["erin"]));
       await clock.sleep({ hours: 30 * 24 });
     }

@@ -7,14 +7,12 @@ import { LRUCache } from "lru-cache";
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { unknownLife } from "../../nara/life/evidence.ts";
-import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { dayMs } from "../../relay/base/limits.ts";
 import type { NameOwner } from "../../relay/base/name-registry.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { createChunkedList } from "./chunked-list.ts";
-import { readOwnerKey } from "./records.ts";
+import { decodeSummary, encodeSummary, readOwnerKey } from "./records.ts";
 import { decodeEntry, encodeJson, type Store, type Table } from "./store.ts";
 import { tables } from "./tables.ts";
 
@@ -39,7 +37,7 @@ export function locateBackup(store: Store, village: number): Backup {
 
 /** A line is a summary without a life, so erasure treats it like the other lines of the state. */
 const encode = (signer: NameOwner): string =>
-  encodeGo(acquaintanceType, { ...signer, id: undefined, isTrusted: false, life: unknownLife });
+  encodeSummary({ ...signer, id: undefined, isTrusted: false, life: unknownLife });
 
 const openList = ({ table, prefix }: Backup, clock: Pick<Clock, "nowNs">) =>
   createChunkedList<NameOwner>({
@@ -50,10 +48,7 @@ const openList = ({ table, prefix }: Backup, clock: Pick<Clock, "nowNs">) =>
     timeOf: () => 0,
     versionOf: encode,
     encode,
-    decode(line) {
-      const decoded = decodeGo(acquaintanceType, line);
-      return decoded.ok ? decoded.value : undefined;
-    },
+    decode: decodeSummary,
   });
 
 interface SignerListDeps {
@@ -84,12 +79,20 @@ export function openSignerList(backup: Backup, deps: SignerListDeps) {
   };
 
   return {
-    /** Reads the list. If it is missing or damaged, all signers of the stored events count as owners. */
-    async restore(signers: readonly NameOwner[]): Promise<void> {
+    /**
+     * Reads the list. If it is missing or damaged, all signers of the stored events count as owners.
+     *
+     * @param confirmed owners that a crash may have kept from being listed
+     */
+    async restore(signers: readonly NameOwner[], confirmed: readonly NameOwner[]): Promise<void> {
       const { items, damaged } = await list.read();
       const isLost = items.length === 0 || damaged > 0;
-      setListed(isLost ? signers : items);
-      if (isLost && signers.length > 0) await list.write(signers);
+      const names = new Set(items.map(({ name }) => name));
+      const owners = isLost
+        ? signers
+        : [...items, ...confirmed.filter(({ name }) => !names.has(name))];
+      setListed(owners);
+      if (owners.length > 0) await list.write(owners);
     },
     /**
      * Replaces the list with those signers that own their name. An event alone reserves nothing, or

@@ -71,6 +71,8 @@ export const tables = {
   backup: { name: "backup", ttlMs: 3650 * dayMs, maxEntries: 10_000 },
   /** The persisted state of the residents of all other villages. */
   villageBackups: { name: "village-backups", ttlMs: 90 * dayMs, maxEntries: perUser(2) },
+  /** The encrypted notes that residents hold as confidants, up to 88 KB each. The TTL runs from the owner's last visit, and outlasts the residents' memory of the owner. */
+  stashes: { name: "stashes", ttlMs: 100 * dayMs, maxEntries: perUser(1) },
   /** Who may send mail to each nara, up to 256 KB each. The TTL runs from the nara's last visit. */
   mailboxes: { name: "mailboxes", ttlMs: userDataMs, maxEntries: perUser(1) },
   /** Undelivered encrypted mail, up to 16 KB per message. */

@@ -9,8 +9,8 @@
  * If the render queue is full or the client is rate limited, the response is the stale cached
  * picture, or 429 if there is none.
  *
- * A PNG needs the optional peer dependency `@napi-rs/canvas`. Without it, the request is
- * redirected to the default picture.
+ * On a platform for which `@napi-rs/canvas` has no binary, a request for a PNG is redirected to the
+ * default picture.
  */
 import { createRequire } from "node:module";
 import { homedir } from "node:os";
@@ -26,7 +26,6 @@ import { buzzLevel } from "../../locales/formats.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { charactersOf } from "../../nara/codec/written-text.ts";
 import type { ClientIp } from "../../relay/admission/client-ips.ts";
-import { errorCode } from "../../relay/base/text-file.ts";
 import { type StaticFile, toStaticFile } from "../../relay/web/static-pages.ts";
 import { streamInChunks, type WebRoutes } from "../../relay/web/web-routes.ts";
 import {
@@ -69,10 +68,7 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
 
   const reportLoadError = (error: Error): undefined => {
     const [cause] = error.message.split("\n");
-    const text =
-      errorCode(error) === "ERR_MODULE_NOT_FOUND"
-        ? `preview images of naras are disabled. To enable them, run "npm install @napi-rs/canvas" and restart the server (${cause})`
-        : `preview images of naras are disabled, because the renderer failed to load (${cause})`;
+    const text = `preview images of naras are disabled, because the renderer failed to load (${cause})`;
     log({ level: "warn", service: "web", text });
   };
 

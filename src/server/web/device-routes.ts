@@ -9,6 +9,7 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import type { RequestRules } from "../../relay/admission/host-and-origin.ts";
+import { hostOfUrl, isLoopbackHost } from "../../relay/base/network-address.ts";
 import {
   type CookieEnv,
   cookieName,
@@ -34,7 +35,7 @@ const keyPattern = /^[0-9a-f]{64}$/;
  * | request | response |
  * |---|---|
  * | `GET /recovery/souls/ID` | the wrapped soul; 410 if there is none |
- * | `PUT /recovery/cookie/PORT` | 204, and sets or renews the cookie with the key in the body |
+ * | `PUT /recovery/cookie/PORT` | 204, and sets or renews the cookie with the key in the body; 403 outside a secure context |
  * | `POST /recovery/cookie/PORT` | the key and its wrapped soul as JSON; 204 without a cookie, 410 without a soul |
  * | `DELETE /recovery/cookie/PORT` | 204, and deletes the cookie |
  *
@@ -57,6 +58,9 @@ export function createRecoveryRoutes(store: Store, rules: RequestRules): Hono<Co
   });
 
   routes.put(cookieRoute, (context) => {
+    const { pageOrigin } = context.var;
+    if (pageOrigin.protocol !== "https:" && !isLoopbackHost(hostOfUrl(pageOrigin)))
+      return context.body(null, 403);
     const key = fromUtf8(context.env.body);
     return keyPattern.test(key)
       ? writeCookie(context, key, cookieLifetimeS)

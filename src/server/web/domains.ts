@@ -2,12 +2,8 @@
  * Determines which domains belong together: the secondary domains of `--public-url`, and the two
  * spellings of an embedding website (docs/how-to/hosting.md).
  */
-import { isIP } from "node:net";
-import { hostOfUrl, isPublic } from "../../relay/base/network-address.ts";
+import { isPublicOrigin } from "../../relay/base/network-address.ts";
 import type { Domains } from "../../shared/server-contract.ts";
-
-/** Matches single-label names, and top-level domains that public DNS does not resolve. */
-const privateName = /^[^.]+$|\.(localhost|local|lan|home|home\.arpa|internal|onion)$/;
 
 /**
  * Returns the main and the secondary origins, or undefined if none is secondary. An origin is not
@@ -22,11 +18,6 @@ export function findDomains([main, ...others]: readonly string[]): Domains | und
 }
 
 const isHttps = (origin: string): boolean => origin.startsWith("https:");
-
-export function isPublicOrigin(origin: string): boolean {
-  const host = hostOfUrl(new URL(origin));
-  return isIP(host) === 0 ? !privateName.test(host) : isPublic(host);
-}
 
 /** Returns a host name without `www.`, because both spellings are the same website. */
 export const withoutWww = (hostname: string): string => hostname.replace(/^www\.(?=.)/, "");

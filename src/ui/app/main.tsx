@@ -3,13 +3,14 @@
  * shows the nara, and then loads the rest of the page (docs/explanation/browser.md).
  */
 import { children, createRoot, createSignal } from "solid-js";
-import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";
+import { withDecodedHash } from "../../shared/addresses.ts";
 import { tryDownload, watchDownload } from "../../shared/retry-download.ts";
+import { findInvitationCode } from "../../shared/secret-reader.ts";
 import { mainWorkerName } from "../../worker/base/worker-names.ts";
 import workerUrl from "../../worker/host/nara-worker.ts?worker&url";
 import { connectToHost } from "../../worker/page/connect.ts";
 import { afterNextFrame } from "../base/start-queue.ts";
-import { createInstaller, isInAppBrowser, isIosApp } from "../browser/installer.ts";
+import { createInstaller, isInAppBrowser, isInstalledWebKitApp } from "../browser/installer.ts";
 import { preferredLanguage, startupTexts } from "../browser/page-language.ts";
 import { createPageStorage } from "../browser/page-storage.ts";
 import { takeUrlBeforeLogin } from "../connection/proxy-login.ts";
@@ -39,13 +40,17 @@ async function start(root: HTMLElement): Promise<void> {
     "data-without-eyes",
     pageStorage.read("without-eyes") !== undefined,
   );
-  if (lastAppearance === undefined && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
+  if (
+    lastAppearance === undefined &&
+    !isInstalledWebKitApp(window) &&
+    isInAppBrowser(navigator.userAgent)
+  ) {
     // If the module fails to load, skip the suggestion and create the nara in the in-app browser.
     const screen = await tryDownload(import("./in-app-browser.tsx"));
     await screen?.suggestRealBrowser(root, language);
   }
 
-  const hasNaraElsewhere = isSignInAddress() || isIosApp(window);
+  const hasNaraElsewhere = isSignInAddress() || isInstalledWebKitApp(window);
   const host = connectToHost(
     { url: workerUrl, name: mainWorkerName },
     hasNaraElsewhere,

@@ -42,7 +42,7 @@ import {
 } from "../features/post/letters/unread-letters.tsx";
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { NameNotice } from "../features/settings/name-notice.tsx";
-import { StorageNotice } from "../features/settings/storage-notice.tsx";
+import { StorageNotice, UnreadableRecordsNotice } from "../features/settings/storage-notice.tsx";
 import { createPageLayout, Link, putPageBelowSheet, useView } from "../navigation/navigation.tsx";
 import { basePath, usesHashRouting } from "../navigation/page-address.ts";
 
@@ -251,6 +251,7 @@ export const Announcements = () => {
   return (
     <>
       <StorageNotice />
+      <UnreadableRecordsNotice />
       <NameNotice />
       <InterceptionNotice />
       <UpdateNotice />

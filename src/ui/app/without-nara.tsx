@@ -43,14 +43,15 @@ export const WithoutNara = () => {
   return (
     <Switch>
       <Match when={hostIf("no-nara")}>{(host) => <NoNara reason={host().reason} />}</Match>
+      <Match when={hostIf("soul-unreadable")?.error.code === "storage-newer"}>
+        <NewerData />
+      </Match>
       <Match when={hostIf("soul-unreadable")}>
         {(host) => <SoulUnreadable stored={host().stored} error={host().error} />}
       </Match>
       <Match when={hostIf("erased")}>{(host) => <Erased name={host().name} />}</Match>
       <Match when={hostIf("elsewhere")}>{(host) => <Elsewhere name={host().name} />}</Match>
-      <Match when={hostIf("on-other-device")}>
-        {(host) => <OnOtherDevice name={host().name} isSyncOff={host().isSyncOff} />}
-      </Match>
+      <Match when={hostIf("on-other-device")}>{(host) => <OnOtherDevice {...host()} />}</Match>
     </Switch>
   );
 };
@@ -62,6 +63,7 @@ export const WithoutNara = () => {
 const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
   const { noNara: texts, adoption } = useTexts("devices");
   const { views } = useTexts("titles");
+  const replaced = fetchReplacedNaras(usePage().client);
   const reason = () => (history.state?.isErased ? "erased" : props.reason);
   const explanation = () => {
     const current = reason();
@@ -79,6 +81,7 @@ const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">
           </>
         }
       />
+      <ReplacedNaras list={replaced} />
     </CardScreen>
   );
 };
@@ -95,7 +98,7 @@ const SignInToHome = (props: ComponentProps<typeof SignIn>) => {
  * Shown while the nara is running on another device. Offers to take it over. If a link code of this
  * page has been used, the takeover proves that linking has worked.
  */
-const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
+const OnOtherDevice = (props: Extract<HostState, { status: "on-other-device" }>) => {
   const {
     names,
     sentCodes,
@@ -110,6 +113,13 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
   return (
     <CardScreen title={isLinked() ? texts.linkedTitle : texts.title} footer={<UnsavedText />}>
       <p role="status">{isLinked() ? texts.linked(name()) : texts.explanation(name())}</p>
+      <Show when={props.unsent}>
+        {(reason) => (
+          <p class="notice" role="alert">
+            {texts.unsent[reason()]}
+          </p>
+        )}
+      </Show>
       <Show when={props.isSyncOff}>
         <p class="notice">{texts.syncOff}</p>
       </Show>
@@ -145,20 +155,14 @@ const Erased = (props: { readonly name: string }) => {
       <button type="button" class="primary" onClick={() => void saveBackup(page, feedback)}>
         {texts.save}
       </button>
-      {/*
-       * Signing out would also delete the replaced naras that this browser can still restore, so it
-       * is offered only if there are none.
-       */}
-      <Show when={replaced.naras()?.length === 0}>
-        <button
-          type="button"
-          class="danger"
-          disabled={feedback.busy()}
-          onClick={() => void feedback.request("signOut", [])}
-        >
-          {texts.remove}
-        </button>
-      </Show>
+      <button
+        type="button"
+        class="danger"
+        disabled={feedback.busy()}
+        onClick={() => void feedback.request("signOut", [])}
+      >
+        {texts.remove}
+      </button>
       <Feedback feedback={feedback} />
       <ReplacedNaras list={replaced} />
       <Fold title={signIn.title} startsOpen={hasSecretInAddress()}>
@@ -207,6 +211,18 @@ const SoulUnreadable = (
     </CardScreen>
   );
 };
+
+/** Shown when a newer release has stored the nara. It offers nothing that would change the data. */
+const NewerData = () => (
+  <CardScreen title={useTexts("unreadable").title}>
+    <p>{useTexts("errors")["storage-newer"]}</p>
+    <div class="buttons">
+      <button type="button" onClick={() => location.reload()}>
+        {useTexts("broken").reload}
+      </button>
+    </div>
+  </CardScreen>
+);
 
 /** A button that creates a new nara, for a user who has none on this device. */
 const NewNara = (props: ParentProps<{ readonly class?: string }>) => {

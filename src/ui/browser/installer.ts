@@ -63,10 +63,11 @@ export const createInstaller = (page: Window): Installer => {
 };
 
 /**
- * Returns whether the page runs as an installed app on iOS. Such an app does not share Safari's
- * storage, so the user may already have a nara in Safari.
+ * Returns whether the page runs as an installed app on iOS, or in a Mac's Dock. Such an app does not
+ * share Safari's storage, so the user may already have a nara in Safari.
  */
-export const isIosApp = (page: Window): boolean => isIos(page) && isStandalone(page);
+export const isInstalledWebKitApp = (page: Window): boolean =>
+  isAppleWebKit(page) && isStandalone(page);
 
 /**
  * Returns whether the page is open in the built-in browser of a native app, such as Instagram. The
@@ -74,7 +75,7 @@ export const isIosApp = (page: Window): boolean => isIos(page) && isStandalone(p
  * (iOS).
  *
  * The installed PWA on iOS is a false positive, because it also lacks `Safari`. Exclude it with
- * `isIosApp`.
+ * `isInstalledWebKitApp`.
  */
 export const isInAppBrowser = (userAgent: string): boolean =>
   /; wv\)|FBAN|FB_IAB|Instagram|musical_ly|Bytedance|Snapchat|LinkedInApp|MicroMessenger| Line\/|\(iP(?!.*Safari)/.test(
@@ -84,5 +85,8 @@ export const isInAppBrowser = (userAgent: string): boolean =>
 const isStandalone = (page: Window): boolean =>
   page.matchMedia("(display-mode: standalone)").matches;
 
-/** Detects iOS by `navigator.standalone`, which only browsers on iOS define. */
-const isIos = (page: Window): boolean => "standalone" in page.navigator;
+/** Only browsers on iOS, and Safari on a Mac, define `navigator.standalone`. */
+const isAppleWebKit = (page: Window): boolean => "standalone" in page.navigator;
+
+/** An iPad has the user agent of a Mac, but a Mac has no touch screen. */
+const isIos = (page: Window): boolean => isAppleWebKit(page) && page.navigator.maxTouchPoints > 0;

@@ -3,7 +3,7 @@
  * friend.
  */
 
-import { type Accessor, createEffect, Show } from "solid-js";
+import { Show } from "solid-js";
 import type { FriendView } from "../../app/view/view.ts";
 import { isServerBusy } from "../connection/connection-status.ts";
 import { useFriendName } from "../contacts/friend-names.ts";
@@ -21,7 +21,7 @@ export const MailErrorNotice = (props: { readonly friend: FriendView }) => {
   const errorKey = (): keyof typeof mailErrors | undefined => {
     const { mailbox } = client.view.friends;
     const state = props.friend.lastSentState;
-    if (state === "rejected") return "rejected";
+    if (props.friend.standing === "rejected") return "rejected";
     if (state === "no-mailbox" || state === "full" || state === "erased") return state;
     if (mailbox === "full") return "serverFull";
     if (isServerBusy(client.view)) return "busy";
@@ -37,19 +37,3 @@ export const MailErrorNotice = (props: { readonly friend: FriendView }) => {
     </Show>
   );
 };
-
-/**
- * Marks the friend's waves, teases and game moves (all mail except letters) as read while the
- * calling component is mounted.
- */
-export function markNonLettersRead(friend: Accessor<FriendView>): void {
-  const { client } = usePage();
-  createEffect(() => {
-    const ids = client.view.friends.news
-      .filter(
-        ({ key, type, state }) => key === friend().key && type !== "letter" && state === "unread",
-      )
-      .map(({ id }) => id);
-    if (ids.length > 0) void client.request("markRead", [friend().key, ids]);
-  });
-}

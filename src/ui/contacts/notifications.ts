@@ -23,14 +23,20 @@ export function useNotifications() {
   const { client, flags, installer } = page;
   const texts = page.catalogue.notifications;
   const [permission, setPermission] = createSignal(permissionNow());
+  // The user may have changed the permission in the browser's settings.
+  listen(window, "focus", () => setPermission(permissionNow()));
   return {
     isOn: (): boolean => !client.lacks("push") && client.view.notifications.endpoint !== undefined,
-    isOverQuota: (): boolean => client.view.notifications.error === "quota",
+    /** Returns what the switch does, or why the server does not notify this device. */
+    meaning(): string {
+      const { error } = client.view.notifications;
+      return error === "quota" || error === "unusable" ? texts.errors[error] : texts.meaning;
+    },
     /** Returns why notifications cannot be turned on, or undefined if they can. */
     obstacle(): keyof typeof texts.obstacles | undefined {
       if (client.lacks("push")) return "not-offered";
-      if (installer.way() === "ios") return "not-installed";
-      if (permission() === undefined) return "unsupported";
+      if (permission() === undefined)
+        return installer.way() === "ios" ? "not-installed" : "unsupported";
       if (permission() === "denied") return "denied";
       return client.view.notifications.serverKey === undefined ? "no-server" : undefined;
     },
@@ -142,6 +148,7 @@ async function subscribeDevice({
   return {
     subscription: { endpoint, keys: { p256dh, auth } },
     timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+    utcOffsetMin: -new Date().getTimezoneOffset(),
     language: catalogue.language,
   };
 }

@@ -177,6 +177,7 @@ function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, loc
       hasServer && scope.name === mainWorkerName
         ? createRecoveryCookie({
             ...shared,
+            isSecureContext,
             unwrapSoul: async (...args) => (await loadRuntime()).unwrapSoul(...args),
             request: requestCookieAndPrefetch,
           })

@@ -12,6 +12,7 @@ import type { ErrorsOf, StorageError } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, identityOf, renamedIdentity } from "../../nara/identity/identity.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
+import { watchDownload } from "../../shared/retry-download.ts";
 import type { DeviceCommands } from "../hosted-nara/hosted-nara.ts";
 import type { NaraPreview } from "../messaging/messages.ts";
 import { settingChange } from "../storage/settings.ts";
@@ -24,6 +25,8 @@ import {
   summariseUserData,
   type UserDataSummary,
 } from "../storage/stored-user-data.ts";
+import { type Backup, formatBackup } from "./backup-file.ts";
+import type { BackupSource } from "./backup-reader.ts";
 import { createCommonCommands, queuedCommandsOf } from "./dispatcher.ts";
 import { type NaraRunner, previewOf } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
@@ -73,16 +76,17 @@ interface ArchiveEntry extends ReplacedSoul {
   readonly identity: Identity;
 }
 
-/**
- * A backup to import. An empty `name` selects the name that is generated from the soul. `userData`
- * is the output of `exportUserData`.
- */
 const backupSchema = v.object({
   soul: shortText,
   name: shortText,
   userData: v.optional(v.string()),
 });
-type Backup = v.InferOutput<typeof backupSchema>;
+const backupSourceSchema = v.object({
+  text: v.string(),
+  fileName: shortText,
+  fileSize: v.optional(v.number()),
+  name: shortText,
+});
 
 export type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "store">;
 
@@ -170,10 +174,11 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   /** Deletes a replaced nara's data, unless this device has its key under another name too. */
   const deleteUnsharedData = async (removed: Identity) => {
     const [current, archive] = [runner.identity(), await readArchive()];
-    if (!current.ok) return current;
+    if (!current.ok && runner.state().status !== "no-nara") return current;
     if (!archive.ok) return archive;
     const { publicKeyOf } = deps.naraFactory;
-    const isShared = [current.value, ...archive.value.map(({ identity }) => identity)].some(
+    const others = archive.value.map(({ identity }) => identity);
+    const isShared = (current.ok ? [current.value, ...others] : others).some(
       (other) => !isSameIdentity(other, removed) && publicKeyOf(other) === publicKeyOf(removed),
     );
     return isShared ? ok(undefined) : deleteUserData(deps, removed);
@@ -186,7 +191,11 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     const userData = await (isRunning
       ? nara.value.exportUserData()
       : exportUserData(deps, identity));
-    return { ...namedSoulOf(identity), userData };
+    const text = formatBackup({
+      ...namedSoulOf(identity),
+      userData: userData.ok ? userData.value : undefined,
+    });
+    return { name: identity.name, text, hasUserData: userData.ok };
   };
 
   return {
@@ -214,7 +223,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       return current.ok ? ok(namedSoulOf(current.value)) : current;
     }),
     /**
-     * Exports the soul and the user data of the replaced nara with this id, or of the current nara
+     * Returns the backup file of the replaced nara with this id, or of the current nara
      * if no id is given. The nara need not be running.
      */
     exportBackup: queued([v.optional(shortText)], async (id: string | undefined) => {
@@ -224,6 +233,15 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       }
       const replaced = await findReplaced(id);
       return replaced.ok ? ok(await backupOf(replaced.value.identity)) : replaced;
+    }),
+    /** Finds the soul, the name and the user data in a file or in pasted text. */
+    readBackup: command({
+      takes: [backupSourceSchema],
+      sends: false,
+      run: async (source: BackupSource) => {
+        const { readBackup } = await watchDownload(import("./backup-reader.ts"));
+        return readBackup(source, deps.naraFactory.publicKeyOf);
+      },
     }),
     /** Validates and describes a backup, without importing it. */
     inspectSoul: queued([backupSchema], async (backup: Backup) => {

@@ -6,7 +6,7 @@
 import { unwrapSoul } from "../../app/base/ciphers.ts";
 import { inviterIn } from "../../app/services/friends/invitation.ts";
 import type { NaraFactory } from "../hosted-nara/hosted-nara.ts";
-import { markNameEstablished } from "../storage/stored-user-data.ts";
+import { clearExceptReplaced, markNameEstablished } from "../storage/stored-user-data.ts";
 import { type CommandDeps, createHostCommands } from "./commands.ts";
 import { createDispatcher } from "./dispatcher.ts";
 import type { NaraRunner } from "./nara-runner.ts";
@@ -22,5 +22,6 @@ export const createHostRuntime = (naraFactory: NaraFactory): HostRuntime => ({
   createDispatcher: (runner, deps) => createDispatcher(runner, createHostCommands(runner, deps)),
   inviterIn,
   markNameEstablished,
+  clearExceptReplaced,
   unwrapSoul,
 });

@@ -501,24 +501,6 @@ test("a displaced host releases its lock when its last page closes, so that anot
   expect(other.naras.running()).toHaveLength(1);
 });
 
-test("a nara that was offline syncs before it yields to another device", async () => {
-  const host = createTestHost();
-  await openPage(host);
-  const nara = host.naras.first();
-  nara.change({
-    sync: {
-      state: "offline",
-      isEnabled: true,
-      hasUserData: true,
-      restored: "pending",
-      syncedAtMs: undefined,
-    },
-  });
-  nara.openOnOtherDevice();
-  await host.pass(20);
-  expect(nara.calls).toEqual(["start", "sync", "stop without chau"]);
-});
-
 test("another device can unwrap a soul only with the right code", async () => {
   const [from, to] = [
     createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } })),

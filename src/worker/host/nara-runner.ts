@@ -71,7 +71,7 @@ export interface NaraRunner {
   changeIdentity(next: Identity, options?: ChangeIdentityOptions): Promise<ChangeResult>;
   /** Resumes the nara on this device after another device has taken it over. */
   useHere(): Promise<ChangeResult>;
-  /** Stops the nara, and deletes the cookie and all stored data. */
+  /** Stops the nara, and deletes the cookie and all stored data. An erased nara spares those it replaced. */
   signOut(): Promise<ChangeResult>;
   /** Erases the nara on its server, and then signs out. */
   erase(): Promise<ChangeResult>;
@@ -159,6 +159,8 @@ export function createNaraRunner(
         cancelOnExit(state.nara.strangers.onChange(onState));
         cancelOnExit(deps.cookie.follow(state.nara));
         return;
+      case "on-other-device":
+        return handOver(context, state, signal);
       case "signed-out":
         return { type: "no-soul", reason: "requested" };
       default:
@@ -252,6 +254,26 @@ async function launch(
   return { type: "launched", nara };
 }
 
+async function handOver(
+  context: RunnerContext,
+  state: StateOf<"on-other-device">,
+  signal: AbortSignal,
+): Promise<undefined> {
+  const { machine } = context;
+  const { naraFactory } = await context.loadRuntime();
+  if (signal.aborted) return;
+  const enqueue = (task: () => Promise<void>): void =>
+    void machine.enqueue(async () => signal.aborted || task());
+  const settings = changes.startSettingsOf(context, state);
+  const handover = naraFactory.createHandover?.(state.identity, settings, {
+    earlierLife: state.continuation.life,
+    mayOfferSync: state.mayOfferSync,
+    onStatus: (status) => enqueue(() => machine.send({ type: "reported", handover: status })),
+    onErased: () => enqueue(() => changes.handleErasure(context, state)),
+  });
+  if (handover !== undefined) machine.startHandover(handover);
+}
+
 function hostStateOf(
   { machine, storage }: RunnerContext,
   restoredId: string | undefined,
@@ -275,7 +297,7 @@ function hostStateOf(
     case "erased":
       return { status: state.status, name: state.identity.name };
     case "on-other-device":
-      return { status: state.status, name: state.identity.name, isSyncOff: state.isSyncOff };
+      return { status: state.status, name: state.identity.name, ...state.handover };
     case "running":
       return {
         status: state.status,

@@ -41,6 +41,7 @@ import {
   type Launch,
   type NoNaraError,
   noNaraError,
+  type RunnerState,
   type StateOf,
   type StopMode,
 } from "./runner-states.ts";
@@ -176,16 +177,19 @@ export async function goToVillage(
  * Stops the nara because another device has opened it. The lock stays held, so that no other host
  * in this browser restarts the nara.
  */
-export async function yieldToOtherDevice({ machine }: RunnerContext, old: Running): Promise<void> {
+export async function yieldToOtherDevice(context: RunnerContext, old: Running): Promise<void> {
   const copy = await copyOf(old);
+  const continuation = copy.ok ? copy.value : { life: old.nara.life() };
   const { state, isEnabled } = old.nara.view().sync;
-  await machine.send({
+  // A website village has no sync, which says nothing about the nara's own server.
+  const mayOfferSync = state !== "unsupported" || old.villageVisit !== undefined;
+  await suspend(context, "silent");
+  await context.machine.send({
     type: "displaced",
-    continuation: copy.ok ? copy.value : { life: old.nara.life() },
-    isSyncOff: !isEnabled || state === "unsupported",
-    // Upload changes that were made offline. The other device pulls them when it reconnects to the
-    // server.
-    stopMode: ["syncing", "waiting", "offline"].includes(state) ? "after-sync" : "silent",
+    continuation,
+    settings: old.settings,
+    mayOfferSync,
+    handover: { isSyncOff: !isEnabled || !mayOfferSync },
   });
 }
 
@@ -199,7 +203,7 @@ export async function useHere(context: RunnerContext): Promise<ChangeResult> {
  * Stops a nara that the server reports as erased. The operator may have erased it without the
  * user's consent, so local data is kept until the user removes it.
  */
-export async function handleErasure(context: RunnerContext, old: Running): Promise<void> {
+export async function handleErasure(context: RunnerContext, old: Claim): Promise<void> {
   await suspend(context);
   await context.store.markErased(old.identity);
   await context.machine.send({ type: "erased" });
@@ -226,7 +230,7 @@ export async function signOut(
   context: RunnerContext,
   options?: { readonly isErased: true },
 ): Promise<ChangeResult> {
-  const { machine, cookie, storage, clock } = context;
+  const { machine, cookie, clock } = context;
   const old = machine.state();
   if (!isIn(old, "running", "suspended", "on-other-device", "erased")) return err(noNaraError(old));
   const isErased = options?.isErased ?? old.status === "erased";
@@ -238,11 +242,18 @@ export async function signOut(
     // A failure is harmless: pages also cancel the browser's push subscription, so the server
     // only retains a stale entry.
     await waitAtMost(clock, unsubscribeTimeoutMs, old.nara.unsubscribePush());
-    await suspend(context);
   }
-  if (await storage.clear()) return ok(await machine.send({ type: "cleared", isErased }));
+  await suspend(context);
+  if (await clearDevice(context, old)) return ok(await machine.send({ type: "cleared", isErased }));
   await run(context, old);
   return err({ code: "sign-out-failed" });
+}
+
+/** Removing a nara that was deleted elsewhere must not cost the user the naras that it replaced. */
+async function clearDevice(context: RunnerContext, old: RunnerState): Promise<boolean> {
+  if (old.status !== "erased") return context.storage.clear();
+  const { naraFactory, clearExceptReplaced } = await context.loadRuntime();
+  return clearExceptReplaced({ ...context, naraFactory }, old.identity);
 }
 
 /** Exports the state from which the nara can resume, without the events of a website village. */
@@ -258,13 +269,13 @@ export async function copyOf({
 
 export function startSettingsOf(
   { workerName, origin, deviceGib }: RunnerContext,
-  { settings, villageVisit }: StateOf<"launching" | "running">,
+  { settings, villageVisit }: Launch & { readonly settings: Settings },
 ): StartSettings {
   const village = villageVisit?.village ?? villageOf(workerName);
   return startSettings(settings, origin, deviceGib, village);
 }
 
-/** Stops the nara if it is running, and retains its lock. */
+/** Stops the nara or its handover, and retains its lock. */
 const suspend = ({ machine }: RunnerContext, stopMode: StopMode = "chau"): Promise<void> =>
   machine.send({ type: "suspend", stopMode });
 

@@ -5,12 +5,14 @@
  * |---|---|
  * | timers and subscriptions | when their state is left, which aborts its signal |
  * | the nara | when any state but `running` is entered |
+ * | the handover | when `on-other-device` is left |
  * | locks | after each queued task, unless the state names them, and never before the nara has stopped |
  *
  * All events are sent from one serial queue, except `start` and `stop`. A stop cannot wait, because
  * the worker may be terminated immediately.
  */
 
+import type { Handover } from "../../app/device/handover.ts";
 import type { Cancel, Clock, Log } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import type { Locks } from "../base/locks.ts";
@@ -35,6 +37,8 @@ export interface RunnerMachine {
   waitForLock(lock: string, onAcquired: () => void): Cancel;
   /** Starts a nara, and takes responsibility for stopping it. */
   startNara(nara: HostedNara): void;
+  /** Starts a handover, and takes responsibility for stopping it. */
+  startHandover(handover: Handover): void;
   /** Sends `stop`. Resolves when the nara has stopped and the locks have been released. */
   stop(): Promise<void>;
 }
@@ -53,11 +57,6 @@ interface MachineHooks {
 
 /** Timeout for a nara to say chau and disconnect. */
 const stopTimeoutMs = 3000;
-/**
- * Timeout for uploading unsynced user data when another device takes over the nara. It includes the
- * time to reconnect to the server.
- */
-const finalSyncTimeoutMs = 10_000;
 
 export function createRunnerMachine(
   { clock, log, locks }: MachineDeps,
@@ -67,7 +66,8 @@ export function createRunnerMachine(
   const heldLocks = new Map<string, Cancel>();
   let state: RunnerState = { status: "stopped" };
   let stateScope = new AbortController();
-  let startedNara: HostedNara | undefined;
+  /** Stops the nara or the handover that has been started. */
+  let stopStarted: ((stopMode: StopMode) => Promise<void>) | undefined;
   let naraStopped = Promise.resolve();
 
   const send = async (event: RunnerEvent): Promise<void> => {
@@ -75,7 +75,7 @@ export function createRunnerMachine(
     if (next === state) return;
     state = next;
     // An internal transition: the state's work continues.
-    if (event.type === "configured") return hooks.onTransition(next);
+    if (event.type === "configured" || event.type === "reported") return hooks.onTransition(next);
     stateScope.abort();
     stateScope = new AbortController();
     const { signal } = stateScope;
@@ -87,11 +87,11 @@ export function createRunnerMachine(
   };
 
   const releaseNara = (stopMode: StopMode): void => {
-    if (startedNara === undefined) return;
-    naraStopped = stopNara(startedNara, stopMode, clock).catch((error: unknown) =>
+    if (stopStarted === undefined) return;
+    naraStopped = stopStarted(stopMode).catch((error: unknown) =>
       log({ level: "error", service: "host", text: String(error) }),
     );
-    startedNara = undefined;
+    stopStarted = undefined;
   };
 
   const releaseLocks = async (): Promise<void> => {
@@ -120,8 +120,12 @@ export function createRunnerMachine(
         onAcquired();
       }),
     startNara(nara) {
-      startedNara = nara;
+      stopStarted = (stopMode) => stopNara(nara, stopMode, clock);
       nara.start();
+    },
+    startHandover(handover) {
+      stopStarted = async () => void (await waitAtMost(clock, stopTimeoutMs, handover.stop()));
+      handover.start();
     },
     async stop() {
       await Promise.all([send({ type: "stop" }), heldLocks.size > 0 && queue.run(releaseLocks)]);
@@ -131,7 +135,6 @@ export function createRunnerMachine(
 
 async function stopNara(nara: HostedNara, stopMode: StopMode, clock: Clock): Promise<void> {
   if (stopMode === "by-caller") return;
-  if (stopMode === "after-sync") await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
   await waitAtMost(
     clock,
     stopTimeoutMs,

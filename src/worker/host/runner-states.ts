@@ -13,21 +13,23 @@
  * | `elsewhere` | waits for the lock | `load` → `loading` |
  * | `preparing` | reads the settings and the tombstone | `prepared` → `launching`; `erased` → `erased`; `unreadable` → `soul-unreadable` |
  * | `launching` | starts the nara, and loads its user data | `launched` → `running` |
- * | `running` | forwards the view, and renews the cookie | `configured` → `running`; `suspend` → `suspended`; `displaced` → `on-other-device` |
- * | `suspended` | stops the nara, and completes a change | `run` → `preparing`; `erased` → `erased`; `cleared` → `signed-out` |
- * | `on-other-device`, `erased` | waits for the user | `run` → `preparing`; `cleared` → `signed-out` |
+ * | `running` | forwards the view, and renews the cookie | `configured` → `running`; `suspend` → `suspended` |
+ * | `suspended` | stops the nara, and completes a change | `run` → `preparing`; `displaced` → `on-other-device`; `erased` → `erased`; `cleared` → `signed-out` |
+ * | `on-other-device` | hands over unsent changes, and waits for the user | `reported` → `on-other-device`; `suspend` → `suspended`; `run` → `preparing` |
+ * | `erased` | waits for the user | `run` → `preparing`; `cleared` → `signed-out` |
  * | `signed-out` | tells the pages | `no-soul` → `no-nara` |
  *
  * `stop` leads to `stopped` from every state. Events that are not listed are ignored, so a change
  * that was interrupted by a stop cannot start a nara.
  */
 
+import type { HandoverStatus } from "../../app/device/handover.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostedNara, NaraFactory } from "../hosted-nara/hosted-nara.ts";
 import type { HostState, NaraCopy, ToHost } from "../messaging/messages.ts";
 import type { Settings } from "../storage/settings.ts";
 import type { StoredSoulError } from "../storage/soul-store.ts";
-import type { StoredUserDataDeps } from "../storage/stored-user-data.ts";
+import type { clearExceptReplaced, StoredUserDataDeps } from "../storage/stored-user-data.ts";
 
 export type StartingHello = Pick<
   Extract<ToHost, { type: "hello" }>,
@@ -51,10 +53,10 @@ interface VillageVisit {
 }
 
 /**
- * How a nara is stopped. `silent` and `after-sync` omit the chau, because the nara continues.
+ * How a nara is stopped. `silent` omits the chau, because the nara continues.
  * `by-caller` is for an erasure, which stops the nara itself.
  */
-export type StopMode = "chau" | "silent" | "after-sync" | "by-caller";
+export type StopMode = "chau" | "silent" | "by-caller";
 
 /** A nara and the name of its lock. The lock is retained for as long as the state names it. */
 export interface Claim {
@@ -73,6 +75,7 @@ export interface RunnerRuntime {
   readonly naraFactory: NaraFactory;
   inviterIn(invitation: string | undefined): string | undefined;
   markNameEstablished(deps: StoredUserDataDeps, identity: Identity): Promise<unknown>;
+  readonly clearExceptReplaced: typeof clearExceptReplaced;
 }
 
 interface Prepared {
@@ -81,7 +84,10 @@ interface Prepared {
 }
 
 interface Displacement {
-  readonly isSyncOff: boolean;
+  readonly settings: Settings;
+  /** False if the server is known to offer no sync. */
+  readonly mayOfferSync: boolean;
+  readonly handover: HandoverStatus;
   /** Lets the nara resume if the user chooses to use it on this device again. */
   readonly continuation: Continuation;
 }
@@ -140,7 +146,8 @@ export type RunnerEvent =
   | Event<"launched", { nara: HostedNara }>
   | Event<"configured", { settings: Settings }>
   | Event<"suspend", { stopMode: StopMode }>
-  | Event<"displaced", Displacement & { stopMode: StopMode }>
+  | Event<"displaced", Displacement>
+  | Event<"reported", { handover: HandoverStatus }>
   | Event<"erased">
   | Event<"cleared", { isErased: boolean }>
   | Event<"stop">;
@@ -186,15 +193,19 @@ export function nextState(state: RunnerState, event: RunnerEvent): RunnerState {
     case "configured":
       return isIn(state, "running") ? { ...state, settings: event.settings } : state;
     case "suspend":
-      return isIn(state, "running") ? { ...claimOf(state), status: "suspended" } : state;
+      if (!isIn(state, "running", "on-other-device")) return state;
+      return { ...claimOf(state), status: "suspended" };
     case "displaced":
-      if (!isIn(state, "running")) return state;
+      if (!isIn(state, "suspended")) return state;
       return { ...claimOf(state), ...dataOf(event), status: "on-other-device" };
+    case "reported":
+      return isIn(state, "on-other-device") ? { ...state, ...dataOf(event) } : state;
     case "erased":
       if (!isIn(state, "preparing", "suspended")) return state;
       return { ...claimOf(state), status: "erased" };
     case "cleared":
-      return isIn(state, ...withStoppedNara) ? { ...dataOf(event), status: "signed-out" } : state;
+      if (!isIn(state, "suspended", "erased")) return state;
+      return { ...dataOf(event), status: "signed-out" };
     case "stop":
       return { status: "stopped" };
   }

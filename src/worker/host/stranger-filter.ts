@@ -189,7 +189,8 @@ type UnfilteredPart =
   | "plaza"
   | "preferences"
   | "recoveryKeys"
-  | "sync";
+  | "sync"
+  | "unreadableRecords";
 
 const partFilters: {
   readonly [Name in Exclude<keyof WholeParts, UnfilteredPart>]: Filter<NaraView[Name]>;
@@ -265,6 +266,7 @@ type UnfilteredCommand =
   | "play"
   | "playWithFriend"
   | "previewRename"
+  | "readBackup"
   | "readLastVisit"
   | "readNote"
   | "removeFriend"

@@ -16,6 +16,7 @@ import type { Hpke } from "../../app/base/hpke.ts";
 import { noServer } from "../../app/base/server-api.ts";
 import { collectAlbumItems } from "../../app/device/album-collector.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
+import { createHandover } from "../../app/device/handover.ts";
 import { ownNameService } from "../../app/device/own-name.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
@@ -30,6 +31,7 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
+import { keepUnreadableValues } from "../storage/unreadable-values.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import type { HostedNara, NaraFactory } from "./hosted-nara.ts";
@@ -77,6 +79,8 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         ...settings,
         ...continuation,
         device: values,
+        // A failed read is reported as the state of the storage.
+        unreadable: keepUnreadableValues(values).catch(() => []),
         hpke: lazyHpke,
         hidesStrangers: () => policy.current() === "hidden",
         // In a website village, reveal nothing about the device to other guests.
@@ -143,6 +147,31 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         stop: () => endWith(nara.stop()),
         stopWithoutChau: () => endWith(nara.stopWithoutChau()),
       };
+    },
+    createHandover(identity, { plazaUrl, relayUrl }, { onErased, ...options }) {
+      const { mesh, server = noServer } = connectToServer({
+        identity,
+        keyPair: crypto.keyPair(identity.soul.seed),
+        plazaUrl: plazaUrl || configuredPlaza,
+        relayUrl,
+        manualConnect: true,
+        ...shared,
+      });
+      mesh.onChange(() => {
+        if (mesh.isErased()) onErased();
+        if (mesh.needsUpdate()) requestUpdateCheck();
+      });
+      return createHandover({
+        ...options,
+        identity,
+        ports: { ...shared, crypto },
+        device: values,
+        values,
+        hpke: lazyHpke,
+        server,
+        connect: mesh.reconnectNow,
+        disconnect: mesh.stop,
+      });
     },
   };
 }

@@ -9,6 +9,7 @@ import { parsePlazaUrl, socketUrl } from "../../adapters/plaza/plaza-url.ts";
 import type { AppNara, AppNaraDeps } from "../../app/app-nara.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import type { eventFilesService } from "../../app/device/event-files.ts";
+import type { Handover, HandoverOptions } from "../../app/device/handover.ts";
 import type { ownNameService } from "../../app/device/own-name.ts";
 import type { outboxService } from "../../app/device/postcard-outbox.ts";
 import type { visitsService } from "../../app/device/visits.ts";
@@ -83,6 +84,12 @@ export interface NaraFactory {
       replaceName(ownedName?: string): Promise<unknown>;
     },
   ): HostedNara;
+  /** Absent for a website's guests, which have no user data. */
+  createHandover?(
+    identity: Identity,
+    settings: StartSettings,
+    options: HandoverOptions & { onErased(): void },
+  ): Handover;
 }
 
 /** The stored settings, resolved for this device and for the page's server. */

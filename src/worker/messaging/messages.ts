@@ -25,6 +25,7 @@
  * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/browser.md).
  */
 
+import type { HandoverStatus } from "../../app/device/handover.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { NaraAppearance } from "../../app/view/view.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
@@ -191,4 +192,4 @@ export type HostState =
   /** Another host in this browser profile is running the nara. */
   | { readonly status: "elsewhere"; readonly name: string }
   /** Another device has opened the same soul more recently, and is running the nara. */
-  | { readonly status: "on-other-device"; readonly name: string; readonly isSyncOff: boolean };
+  | ({ readonly status: "on-other-device"; readonly name: string } & HandoverStatus);

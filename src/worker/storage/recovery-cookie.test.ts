@@ -24,6 +24,7 @@ const aliceKey = `cookie key of ${alice.name}`;
 async function open(
   browser: {
     cookie?: string | undefined;
+    isSecureContext?: boolean;
     failure?: number | "offline" | "erased" | undefined;
   } = {},
 ) {
@@ -32,6 +33,7 @@ async function open(
     clock: profile.clock,
     random,
     log: () => {},
+    isSecureContext: browser.isSecureContext ?? true,
     unwrapSoul: async (...args) => unwrapSoul(...args),
     async request(method, body) {
       const { cookie: key, failure } = browser;
@@ -206,4 +208,14 @@ test("a browser that has only the cookie of an erased nara reports the erasure, 
   const { browser, page } = await open({ cookie: aliceKey, failure: "erased" });
   expect(stateOf(page)).toEqual({ status: "no-nara", reason: "erased" });
   expect(browser.cookie).toBeUndefined();
+});
+
+test("outside a secure context, an existing cookie restores its nara and is deleted, and no key is sent", async () => {
+  const browser = { cookie: aliceKey as string | undefined, isSecureContext: false };
+  const { host, enterSync } = await open(browser);
+  expect(host.naras.running()).toHaveLength(1);
+  for (const state of ["synced", "off", "quota", "synced"] as const) {
+    await enterSync(state);
+    expect(browser.cookie).toBeUndefined();
+  }
 });

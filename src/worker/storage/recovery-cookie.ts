@@ -43,6 +43,8 @@ export interface RecoveryCookieDeps {
   readonly clock: Pick<Clock, "after">;
   readonly random: Random;
   readonly log: Log;
+  /** Elsewhere, the key would cross the network in plain text, so the cookie is only deleted. */
+  readonly isSecureContext: boolean;
   /** Decrypts a soul. It is asynchronous, because the cipher is loaded with the runtime. */
   unwrapSoul(wrappedSoul: string, key: string, random: Random): Promise<Identity | undefined>;
   /**
@@ -76,6 +78,7 @@ export function createRecoveryCookie({
   clock,
   random,
   log,
+  isSecureContext,
   request,
   unwrapSoul,
 }: RecoveryCookieDeps): RecoveryCookie {
@@ -98,7 +101,7 @@ export function createRecoveryCookie({
           cancelRetry = clock.after(retryDelayMs, reconcile);
       });
     const onSync = (sync: SyncView | undefined): void => {
-      const action = sync && actionByState[sync.state];
+      const action = isSecureContext ? sync && actionByState[sync.state] : "delete";
       if (action === undefined || action === desiredAction) return;
       desiredAction = action;
       reconcile();

@@ -108,13 +108,22 @@ export const settingChange = v.lazy((change) =>
  */
 export function parseSettings(stored: unknown): Settings {
   const known = isRecord(stored) ? stored : {};
-  const read = table.map(([name, { initial, schema }]) => {
-    const value = known[name];
-    const merged = isRecord(initial) && isRecord(value) ? { ...initial, ...value } : value;
-    const parsed = v.safeParse(schema, merged);
-    return [name, parsed.success ? parsed.output : initial];
-  });
+  const read = table.map(([name, declared]) => [
+    name,
+    parseSetting(declared, known[name]) ?? declared.initial,
+  ]);
   return Object.fromEntries(read) as Settings;
+}
+
+export const areValidSettings = (stored: unknown): boolean =>
+  isRecord(stored) &&
+  table.every(([name, declared]) => parseSetting(declared, stored[name]) !== undefined);
+
+/** Returns undefined if the value is invalid. */
+function parseSetting({ initial, schema }: Setting<unknown>, value: unknown = initial): unknown {
+  const merged = isRecord(initial) && isRecord(value) ? { ...initial, ...value } : value;
+  const parsed = v.safeParse(schema, merged);
+  return parsed.success ? parsed.output : undefined;
 }
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>

@@ -6,6 +6,7 @@
  */
 
 import * as v from "valibot";
+import { formatKey } from "../../adapters/storage-format.ts";
 import type { Failure } from "../../nara/base/failure.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -26,7 +27,9 @@ export interface NamedSoul {
 }
 
 export type StoreResult<Value> = Result<Value, Failure<"storage-unreadable">>;
-export type StoredSoulError = IdentityError | Failure<"storage-unreadable" | "not-a-soul">;
+export type StoredSoulError =
+  | IdentityError
+  | Failure<"storage-unreadable" | "storage-newer" | "not-a-soul">;
 
 export type StoredSoul =
   | { readonly status: "none" }
@@ -41,8 +44,8 @@ export interface ReplacedSoul extends NamedSoul {
   readonly replacedAtMs: number;
 }
 
-const replacedSoulsKey = "replaced soul";
-const settingsKey = "settings";
+export const replacedSoulsKey = "replaced soul";
+export const settingsKey = "settings";
 /**
  * Returns the key of a nara's local tombstone. The server forgets an erasure after a year, and the
  * tombstone prevents this device from uploading the nara again after that.
@@ -51,7 +54,7 @@ const tombstoneKeyOf = ({ id }: Identity): string => `erased ${id}`;
 /** The maximum length of an unreadable value that is shown to the user. */
 const maxShownCharacters = 4096;
 
-const replacedSoul = v.object({
+export const replacedSoul = v.object({
   ...namedSoul.entries,
   settings: v.optional(v.unknown()),
   replacedAtMs: v.number(),
@@ -84,7 +87,10 @@ export function createSoulStore(storage: HostStorage): SoulStore {
     read: (): Promise<StoredSoul> =>
       storage.get(soulKey).then(
         (stored) => readSoul(stored),
-        () => ({ status: "unreadable", stored: "", error: { code: "storage-unreadable" } }),
+        () => {
+          const code = storage.state() === "newer" ? "storage-newer" : "storage-unreadable";
+          return { status: "unreadable", stored: "", error: { code } };
+        },
       ),
     write: (soul: NamedSoul): Promise<void> => storage.set(soulKey, { ...soul }),
     writeIfNone: (soul: NamedSoul) =>
@@ -106,6 +112,10 @@ export function createSoulStore(storage: HostStorage): SoulStore {
   };
 }
 
+/** Returns the keys that replaced naras need beside their user data. */
+export const keysOfReplaced = (identities: readonly Identity[]): string[] =>
+  identities.flatMap((identity) => [formatKey, replacedSoulsKey, tombstoneKeyOf(identity)]);
+
 function readSoul(stored: unknown): StoredSoul {
   if (stored === undefined) return { status: "none" };
   if (v.is(namedSoul, stored))
@@ -114,7 +124,7 @@ function readSoul(stored: unknown): StoredSoul {
 }
 
 /** A value that is not a list counts as one entry, so that it is never overwritten. */
-const archiveEntries = (stored: unknown): unknown[] => [stored ?? []].flat();
+export const archiveEntries = (stored: unknown): unknown[] => [stored ?? []].flat();
 
 /** Returns the archive's other entries unchanged, including those that cannot be parsed. */
 const entriesExcept = (soul: NamedSoul, stored: unknown): unknown[] =>

@@ -53,7 +53,7 @@ test("cleared data is persisted again only on the user's request", async () => {
 
   await storage.storeAgain();
   expect(storage.state()).toBe("working");
-  expect(Object.fromEntries(database.stored)).toEqual({ soul: alice, settings: "new" });
+  expect(Object.fromEntries(database.stored)).toEqual({ soul: alice, settings: "new", format: 1 });
 });
 
 test("a full storage does not overwrite the old soul while it cannot archive it", async () => {
@@ -101,7 +101,7 @@ test("a write does not rewrite other user data, not even after a failure", async
   await storage.write([["data b", "1"]]);
   await storage.write([["data c", "2"]]);
   expect(write.mock.calls.map(([batch]) => batch.map(([key]) => key).join())).toEqual([
-    "soul,data b",
+    "soul,data b,format",
     "data c",
   ]);
 });

@@ -16,7 +16,13 @@
 
 import pLimit from "p-limit";
 import * as v from "valibot";
-import { type Database, type DatabaseEntry, isQuotaError } from "../../adapters/database.ts";
+import {
+  asDeviceEntries,
+  type Database,
+  type DatabaseEntry,
+  isQuotaError,
+} from "../../adapters/database.ts";
+import { NewerFormatError, withStorageFormat } from "../../adapters/storage-format.ts";
 import type { DeviceStore, KeyValueStore } from "../../app/base/app-ports.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
@@ -31,9 +37,17 @@ import { identityOf } from "../../nara/identity/identity.ts";
  * | `full` | the quota is exceeded | a successful write or check |
  * | `damaged` | the database fails, or holds an unexpected soul | a successful write or check, or a restart |
  * | `unreadable` | writes work, but reading user data has failed | a successful read of that data |
+ * | `newer` | a newer release has upgraded the data | an update of the app |
  * | `cleared` | the soul was deleted | only `storeAgain`, because the user may have deleted it on purpose |
  */
-export type StorageState = "working" | "denied" | "full" | "damaged" | "unreadable" | "cleared";
+export type StorageState =
+  | "working"
+  | "denied"
+  | "full"
+  | "damaged"
+  | "unreadable"
+  | "newer"
+  | "cleared";
 
 /**
  * The worker's storage for the soul, the settings and the user data, with health monitoring.
@@ -46,14 +60,15 @@ export interface HostStorage extends KeyValueStore, DeviceStore {
   check(): Promise<void>;
   /** Persists everything that is in memory, even if the database was cleared. */
   storeAgain(): Promise<void>;
-  /** Deletes everything in one transaction. Resolves with false on failure. */
-  clear(): Promise<boolean>;
+  /** Deletes all keys except the retained ones in one transaction. Resolves with false on failure. */
+  clear(isRetained?: (key: string) => boolean): Promise<boolean>;
 }
 
 export const soulKey = "soul";
 export const namedSoul = v.object({ soul: v.string(), name: v.string() });
 
-export function createHostStorage(database: Database): HostStorage {
+export function createHostStorage(unchecked: Database): HostStorage {
+  const database = withStorageFormat(unchecked);
   /** Undefined marks a key that is known to be absent. An absent soul is never cached. */
   const memory = new Map<string, unknown>();
   /** The keys whose in-memory value has not been persisted yet. */
@@ -129,7 +144,7 @@ export function createHostStorage(database: Database): HostStorage {
 
   const list = async (prefix: string) => {
     if (state === "cleared" || isVolatile())
-      return [...memory].filter(([key]) => key.startsWith(prefix)).filter(isText);
+      return asDeviceEntries([...memory].filter(([key]) => key.startsWith(prefix)));
     const entries = await database.list(prefix).catch((error: unknown) => {
       unreadablePrefixes.add(prefix);
       enter(classifyError(error));
@@ -137,7 +152,7 @@ export function createHostStorage(database: Database): HostStorage {
     });
     if (unreadablePrefixes.delete(prefix)) changes.notify();
     for (const [key, value] of entries) if (!dirty.has(key)) cache(key, value);
-    return entries.filter(isText);
+    return asDeviceEntries(entries);
   };
 
   const write = async (batch: readonly DatabaseEntry[]): Promise<void> => {
@@ -167,15 +182,19 @@ export function createHostStorage(database: Database): HostStorage {
       defer(key, change(await read(key)));
     });
 
-  const clear = async (): Promise<boolean> => {
+  const clear = async (isRetained: (key: string) => boolean): Promise<boolean> => {
     try {
-      if (!isVolatile())
-        await database.write((await database.list("")).map(([key]) => [key, undefined]));
+      const stored = isVolatile() ? [] : await database.list("");
+      const deleted = stored.filter(([key]) => !isRetained(key));
+      if (!isVolatile()) await database.write(deleted.map(([key]) => [key, undefined]));
     } catch {
       return false;
     }
-    memory.clear();
-    dirty.clear();
+    for (const key of memory.keys()) {
+      if (isRetained(key)) continue;
+      memory.delete(key);
+      dirty.delete(key);
+    }
     unreadablePrefixes.clear();
     seenSoul = undefined;
     if (!isVolatile()) enter("working");
@@ -183,7 +202,7 @@ export function createHostStorage(database: Database): HostStorage {
   };
 
   return {
-    clear: () => mutex(clear),
+    clear: (isRetained = () => false) => mutex(() => clear(isRetained)),
     get: (key) => mutex(() => read(key)),
     set: (key, value) =>
       mutex(() => {
@@ -208,14 +227,13 @@ export function createHostStorage(database: Database): HostStorage {
   };
 }
 
-const isText = (entry: DatabaseEntry): entry is [string, string] => typeof entry[1] === "string";
-
 /**
  * Classifies a database error. Chromium reports both denial and corruption as `UnknownError`, so
  * the message must be inspected. A browser without IndexedDB throws a `ReferenceError` or a
  * `TypeError`.
  */
 function classifyError(error: unknown): StorageState {
+  if (error instanceof NewerFormatError) return "newer";
   if (isQuotaError(error)) return "full";
   const denials = /SecurityError|NotAllowedError|ReferenceError|TypeError|denied|not allow/;
   return denials.test(String(error)) ? "denied" : "damaged";

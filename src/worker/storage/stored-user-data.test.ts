@@ -11,7 +11,6 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
-import { readSoulFile } from "../../ui/components/backups.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import {
   createProfile,
@@ -23,11 +22,13 @@ import {
   stateOf,
 } from "../testing/test-host.ts";
 import { createHostStorage } from "./storage.ts";
+import { keepUnreadableValues } from "./unreadable-values.ts";
 
 const fixture = (name: string): string =>
   readFileSync(new URL(`../../../tests/fixtures/browser/${name}`, import.meta.url), "utf8");
 const entries = JSON.parse(fixture("indexed-db.json"));
-const backup = readSoulFile("ana-fern.soul.txt", fixture("ana-fern.soul.txt"));
+const [soul = "", userData] = fixture("ana-fern.soul.txt").split("\n");
+const backup = { soul, name: "ana-fern", userData };
 
 /** Returns the stored profile a week after it was written. */
 const storedProfile = (): Profile => ({
@@ -85,12 +86,22 @@ async function openBrowser(profile: Profile) {
   return { host, page, view };
 }
 
+/** Saves the backup file of the current or a replaced nara, and reads it again. */
+async function saveAndRead(
+  { host, page }: Pick<Awaited<ReturnType<typeof openBrowser>>, "host" | "page">,
+  id?: string,
+) {
+  const { text } = await unwrap(runCommand(host, page, "exportBackup", [id]));
+  return unwrap(runCommand(host, page, "readBackup", [{ text, fileName: "", name: "" }]));
+}
+
 const ana = { ...defaultPreferences, nickname: "Ana", teasesOthers: false };
 const album = { value: expect.arrayContaining([expect.objectContaining({ text: "Greetings" })]) };
 
 async function expectAnasData({ host, page, view }: Awaited<ReturnType<typeof openBrowser>>) {
   expect(view()).toMatchObject({
     me: { name: "ana-fern" },
+    unreadableRecords: [],
     preferences: ana,
     friends: { all: [{ nickname: "Ben", game: { state: "my turn" }, score: { won: 1, lost: 1 } }] },
     plant: { steps: 2 },
@@ -117,6 +128,57 @@ test("the device data of an earlier build loads, including its replaced nara", a
 
   expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(okResult);
   expect(view()).toMatchObject({ preferences: { nickname: "Annie" }, friends: { all: [] } });
+});
+
+test("data without a version gets the first one at the next write", async () => {
+  const { host, page } = await openBrowser(storedProfile());
+  await runCommand(host, page, "setSyncEnabled", [false]);
+  expect(host.values.stored.get("format")).toBe(1);
+});
+
+test("data of a newer version is reported, and no command changes it", async () => {
+  const newer = { ...entries, format: 2 };
+  const { host, page } = await openBrowser(createProfile(newer));
+  expect(stateOf(page)).toMatchObject({ error: { code: "storage-newer" } });
+  await runCommand(host, page, "startAnew", []);
+  await runCommand(host, page, "importSoul", [backup]);
+  await runCommand(host, page, "storeAgain", []);
+  expect(Object.fromEntries(host.values.stored)).toEqual(newer);
+});
+
+test("a running nara stops writing when a newer version upgrades its data", async () => {
+  const { host, page } = await openBrowser(storedProfile());
+  const before = new Map(host.values.stored.set("format", 2));
+  expect((await runCommand(host, page, "setSyncEnabled", [false])).ok).toBe(false);
+  await runCommand(host, page, "rename", ["quiet-fern"]);
+  expect(host.values.stored).toEqual(before);
+});
+
+test("each record whose value is damaged is reported at the start", async () => {
+  const damaged = Object.entries(entries)
+    .filter(([key]) => key.startsWith("data of v3KP"))
+    .filter(([key]) => key.includes(" record "))
+    .map(([key, json]) => [key, JSON.stringify({ ...JSON.parse(json as string), value: 1.5 })]);
+  const { view } = await openBrowser(createProfile({ ...entries, ...Object.fromEntries(damaged) }));
+  expect(view().unreadableRecords).toEqual(
+    damaged.map(([key]) => key!.slice(key!.indexOf("record "))).sort(),
+  );
+});
+
+test("unreadable archived souls, settings and unsent postcards are reported, also after later writes", async () => {
+  expect(await keepUnreadableValues(createHostStorage(storedProfile().values))).toEqual([]);
+  const [valid] = entries["replaced soul"];
+  const damaged = { settings: { transport: "pigeon" }, "unsent postcards": { messages: ["Hi"] } };
+  const archive = [valid, "garbage", { ...valid, soul: "0" }];
+  const { values } = createProfile({ ...entries, ...damaged, "replaced soul": archive });
+  const storage = createHostStorage(values);
+  const names = await keepUnreadableValues(storage);
+  expect(names).toHaveLength(4);
+  for (const key of Object.keys(damaged)) await storage.set(key, undefined);
+  expect(await keepUnreadableValues(createHostStorage(values))).toEqual(names);
+  expect([...values.stored.values()]).toEqual(
+    expect.arrayContaining([archive, ...Object.values(damaged)]),
+  );
 });
 
 test("a replaced nara with unknown fields and without settings can be brought back", async () => {
@@ -197,8 +259,8 @@ test("a record that this version cannot read survives a restore, a restart and a
   );
   await unwrap(runCommand(host, page, "bringBackReplaced", [undefined]));
   const [ana] = await unwrap(runCommand(host, page, "listReplacedNaras", []));
-  expect(await unwrap(runCommand(host, page, "exportBackup", [ana!.id]))).toMatchObject({
-    userData: { value: expect.stringContaining(JSON.stringify(unreadable)) },
+  expect(await saveAndRead({ host, page }, ana!.id)).toMatchObject({
+    userData: expect.stringContaining(JSON.stringify(unreadable)),
   });
 });
 
@@ -207,22 +269,44 @@ test("an erased nara can be saved, also after switching to another, until it is 
   const { id } = view().me;
   host.naras.first().eraseElsewhere();
   await host.pass(20);
-  const saved = await unwrap(runCommand(host, page, "exportBackup", [undefined]));
+  const saved = await saveAndRead({ host, page });
   expect(saved).toMatchObject({
     soul: backup.soul,
-    userData: { value: expect.stringContaining("Dear Ana") },
+    userData: expect.stringContaining("Dear Ana"),
   });
 
   await runCommand(host, page, "bringBackReplaced", [undefined]);
   expect(await unwrap(runCommand(host, page, "listReplacedNaras", []))).toMatchObject([
     { id, isErased: true, summary: { value: { nickname: "Ana", friendCount: 1 } } },
   ]);
-  expect(await unwrap(runCommand(host, page, "exportBackup", [id]))).toEqual(saved);
+  expect(await saveAndRead({ host, page }, id)).toEqual(saved);
 
   expect(await runCommand(host, page, "removeReplaced", [id])).toEqual(okResult);
   const remaining = JSON.stringify([...host.values.stored]);
   expect(remaining).toContain("Annie");
   for (const text of [backup.soul, "Dear Ana"]) expect(remaining).not.toContain(text);
+});
+
+test("an erased nara can be removed at once, and the nara that it replaced stays whole", async () => {
+  const { host, page, view } = await openBrowser(storedProfile());
+  const { id } = view().me;
+  const [replaced] = await unwrap(runCommand(host, page, "listReplacedNaras", []));
+  const saved = await saveAndRead({ host, page }, replaced!.id);
+  // Switch there and back, so that the archive lists both naras.
+  await runCommand(host, page, "bringBackReplaced", [undefined]);
+  await runCommand(host, page, "bringBackReplaced", [id]);
+  host.naras.running()[0]!.eraseElsewhere();
+  await host.pass(20);
+
+  expect(await runCommand(host, page, "signOut", [])).toEqual(okResult);
+  const remaining = () => JSON.stringify([...host.values.stored]);
+  for (const text of [backup.soul, id, "Dear Ana"]) expect(remaining()).not.toContain(text);
+  expect(await saveAndRead({ host, page }, replaced!.id)).toMatchObject({
+    soul: saved.soul,
+    userData: expect.stringContaining("Annie"),
+  });
+  expect(await runCommand(host, page, "removeReplaced", [replaced!.id])).toEqual(okResult);
+  for (const text of [saved.soul, "Annie"]) expect(remaining()).not.toContain(text);
 });
 
 test("removing a replaced nara spares the data of the same soul under another name", async () => {
@@ -238,7 +322,7 @@ test("a replaced nara with unreadable data is reported neither as empty nor as r
   host.values.failWith("Internal error", "data of ");
   const [nara] = await unwrap(runCommand(host, page, "listReplacedNaras", []));
   expect(nara!.summary.ok).toBe(false);
-  expect((await unwrap(runCommand(host, page, "exportBackup", [nara!.id]))).userData.ok).toBe(
+  expect((await unwrap(runCommand(host, page, "exportBackup", [nara!.id]))).hasUserData).toBe(
     false,
   );
   expect(await runCommand(host, page, "removeReplaced", [nara!.id])).toEqual({

@@ -12,7 +12,8 @@ import { createUserData, devicePrefixOf, type UserData } from "../../app/user-da
 import type { Failure, StorageError } from "../../nara/base/failure.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import type { Identity } from "../../nara/identity/identity.ts";
+import { type Identity, identityOf } from "../../nara/identity/identity.ts";
+import { keysOfReplaced, namedSoulOf, type SoulStore } from "./soul-store.ts";
 import type { HostStorage } from "./storage.ts";
 
 export interface StoredUserDataDeps {
@@ -87,6 +88,23 @@ export async function deleteUserData(
     .list(prefix)
     .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
     .then(ok, () => err({ code: "remove-failed" }));
+}
+
+/** Deletes all that the device stores, except the naras that were replaced. Resolves with success. */
+export async function clearExceptReplaced(
+  { storage, naraFactory, store }: StoredUserDataDeps & { readonly store: SoulStore },
+  current: Identity,
+): Promise<boolean> {
+  // The archive also lists the current nara, if that was replaced and brought back.
+  if (!(await store.removeReplaced(namedSoulOf(current))).ok) return false;
+  const souls = await store.readReplaced();
+  if (!souls.ok) return false;
+  const replaced = souls.value.map(identityOf).flatMap((found) => (found.ok ? [found.value] : []));
+  const keys = keysOfReplaced(replaced);
+  const prefixes = replaced.map((identity) => devicePrefixOf(naraFactory.publicKeyOf(identity)));
+  return storage.clear(
+    (key) => keys.includes(key) || prefixes.some((prefix) => key.startsWith(prefix)),
+  );
 }
 
 const openUserData = (

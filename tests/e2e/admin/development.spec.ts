@@ -16,7 +16,15 @@ import { type Program, startProgram } from "../support/program.ts";
 import { test } from "../support/test.ts";
 import { evaluateAll } from "../support/waiting-reads.ts";
 
-const sources = ["src", "scripts", "public", "index.html", "village.html", "vite.config.ts"];
+const sources = [
+  "entries",
+  "src",
+  "scripts",
+  "public",
+  "index.html",
+  "village.html",
+  "vite.config.ts",
+];
 const manifests = ["package.json", "package-lock.json", "tsconfig.json"];
 
 let folder: string;

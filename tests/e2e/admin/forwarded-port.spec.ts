@@ -1,4 +1,4 @@
-/** The forwarded port of a cloud editor, which rewrites `Host` and `Origin` to localhost. */
+/** Proxies that rewrite `Origin` to localhost, such as the forwarded port of a cloud editor. */
 import { expect } from "@playwright/test";
 import { freePort } from "../support/free-port.ts";
 import { startGateway } from "../support/gateway.ts";
@@ -6,12 +6,12 @@ import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { startRelayCommand, startServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
 
-async function forwardPort() {
+async function forwardPort({ keepsHost = false } = {}) {
   const port = String(await freePort());
   const host = `localhost:${port}`;
   const gateway = await startGateway(`http://${host}`, (headers) => ({
     ...headers,
-    host,
+    ...(!keepsHost && { host }),
     ...(headers.origin && { origin: `http://${host}` }),
   }));
   const url = gateway.url.replace("127.0.0.1", "editor.localhost");
@@ -46,3 +46,25 @@ for (const [program, start] of Object.entries({ server: startServer, relay: star
     await expect.poll(() => page.context().cookies()).toMatchObject([{ name: "nara-recovery" }]);
   });
 }
+
+test("behind a proxy that keeps Host and rewrites Origin, the advised command gives a birth", async ({
+  browser,
+  page,
+}) => {
+  using forwarded = await forwardPort({ keepsHost: true });
+  const { port, url } = forwarded;
+  const options = ["--port", port, "--residents", "0", "--verbose", "--public-url", url];
+  await using unaware = await startServer(...options);
+  const refused = await browser.newPage();
+  await refused.goto(url);
+  const readAdvice = () => /--public-url (\S+)`/.exec(unaware.output())?.[1] ?? "";
+  await expect.poll(readAdvice).toBe(`http://localhost:${port}`);
+  await refused.close();
+  await unaware.stop();
+
+  await using server = await startServer(...options, "--public-url", readAdvice());
+  const name = await visitAfterBirth(page, url);
+  await expect.poll(server.output).toContain(`mesh: ${name} connected`);
+  await expect.poll(server.output).toContain(`plaza: ${name}`);
+  expect(server.output()).not.toContain("--public-url");
+});

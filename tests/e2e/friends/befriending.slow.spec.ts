@@ -134,5 +134,5 @@ test("a neighbour's friend request is accepted, and the friend can then be block
 
   await openView(ana, `/nara/${benName}`);
   await button(ana, `Tease ${shortName(benName)}`).click();
-  await expect(ana.getByText(`${shortName(benName)} isn't accepting your mail.`)).toBeVisible();
+  await expect(ana.getByText(`${shortName(benName)} wasn't accepting your mail`)).toBeVisible();
 });

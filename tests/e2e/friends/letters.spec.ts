@@ -32,6 +32,32 @@ test("a letter reaches a friend, and its draft survives a failed save", { tag: "
   await expect(ben.locator(".letter")).toHaveText([/Dear Ana.*Delivered/]);
 });
 
+test("a letter from the time of a block stays marked as not delivered", async ({ browser }) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  await ana.goto(`${server.url}/invite`);
+  await ben.goto(await ana.locator("input[readonly]").inputValue());
+  await ben.getByRole("button", { name: "Accept" }).click();
+  const write = async (text: string): Promise<void> => {
+    await ben.getByLabel("Your letter").fill(text);
+    await ben.getByRole("button", { name: "Send letter" }).click();
+  };
+  await write("First");
+  await expect(ben.locator(".letter")).toHaveText([/Delivered/]);
+  const { from } = await sendCommand(ben, "invite", []);
+  // The server learns of a block with the next update of the mailbox, which `invite` awaits.
+  const block = async (shouldBlock: boolean): Promise<void> => {
+    await sendCommand(ana, "block", [from.key, from.name, shouldBlock]);
+    await sendCommand(ana, "invite", []);
+  };
+  await block(true);
+  await write("Second");
+  await expect(ben.locator(".letter").last()).toHaveText(/Second.*Not delivered/);
+  await block(false);
+  await ben.reload();
+  await write("Third");
+  await expect(ben.locator(".letter")).toHaveText([/First$/, /Not delivered/, /Third.*Delivered/]);
+});
+
 test("a friend's challenge has a card, a badge and a row in the inbox, until it is answered", async ({
   browser,
 }) => {

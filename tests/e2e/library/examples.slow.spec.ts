@@ -15,6 +15,7 @@ import {
 import type * as library from "../../../src/library/index.ts";
 import { createNara } from "../../../src/library/node.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
+import { onFakeInternet } from "../../support/environment.ts";
 import {
   compileTutorials,
   findTypeErrors,
@@ -24,6 +25,7 @@ import {
 } from "../support/installed-package.ts";
 import { startProgram } from "../support/program.ts";
 import { startRelayCommand, startServerOf, type TestServer } from "../support/server.ts";
+import { putInStore } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
@@ -49,7 +51,7 @@ test.describe("the examples and the tutorials", () => {
     writeFileSync(path, withServerUrl(readFileSync(path, "utf8")));
     const { stdout, stderr } = await promisify(execFile)(process.execPath, [file], {
       cwd: folder,
-      env: {},
+      env: onFakeInternet(),
     });
     expect(stderr).toBe("");
     return stdout;
@@ -428,5 +430,24 @@ test.describe("the option `database`, in a page without a bundler", () => {
     await expectRestoredIn(page);
     await page.reload();
     await expectRestoredIn(page);
+  });
+
+  test("a database reports a value that is not text, and rejects a newer version", async ({
+    context,
+    page,
+  }) => {
+    const path = join(folder, "node_modules/nara-tab/dist/library/browser.js");
+    await context.route("**/nara.js", (route) => route.fulfill({ path }));
+    await page.goto(website.url);
+    const store = (key: string, value: unknown) =>
+      page.evaluate(putInStore, { key, value, database: "nara-tab:mine" });
+    const key = await (await startIn(page)).evaluate((nara) => nara.key);
+    await store(`data of ${key} record notes/1`, { text: "Hello" });
+    const restarted = await startIn(page);
+    expect(await restarted.evaluate((nara) => nara.view().unreadableRecords)).toEqual([
+      "record notes/1",
+    ]);
+    await store("format", 2);
+    await expect(startIn(page)).rejects.toThrow("A newer version of nara-tab");
   });
 });

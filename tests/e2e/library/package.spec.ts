@@ -1,12 +1,14 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { expect } from "@playwright/test";
+import { expectEveryFeature } from "../support/documented-features.ts";
 import { freePort } from "../support/free-port.ts";
 import {
-  archive,
+  commitInto,
   compileTutorials,
   findTypeErrors,
   installPackage,
+  packInto,
   runIn,
   version,
 } from "../support/installed-package.ts";
@@ -22,7 +24,9 @@ let folder: string;
 const run = (command: string, cwd = folder): string => runIn(cwd, command);
 
 test.beforeAll(() => {
-  folder = installPackage();
+  // npm clones the repository, installs its development dependencies, and builds it.
+  test.setTimeout(480_000);
+  folder = installPackage(commitInto);
 });
 
 test.afterAll(() => rmSync(folder, { recursive: true }));
@@ -62,7 +66,7 @@ test("the package has its version, can be required, and has correct exports and 
   expect(
     run(`node --input-type=commonjs --print "typeof require('nara-tab').createNara"`).trim(),
   ).toBe("function");
-  const path = join(folder, archive);
+  const path = packInto(folder);
   expect(run(`npx publint run --strict "${path}"`, ".")).toContain("All good");
   expect(() => run(`npx attw --profile esm-only "${path}"`, ".")).not.toThrow();
 });
@@ -128,22 +132,12 @@ test("the package has the notice, and the licences of what it bundles", () => {
   expect(read("dist/library/licences.txt")).toContain(read("../mqtt/LICENSE.md").trim());
 });
 
-test("the package installs no canvas, so PNG cards fall back to the static image with one warning", async ({
+test("installed from a Git URL, the command has every feature, and the README's program runs", async ({
   page,
 }) => {
-  const PORT = String(await freePort());
-  const url = `http://127.0.0.1:${PORT}`;
-  const args = ["node_modules/nara-tab/dist/server/main.js", "--residents", "0"];
-  const spawnOptions = { cwd: folder, env: { ...process.env, PORT } };
-  const server = await startProgram(process.execPath, args, /Ctrl\+C/, spawnOptions);
-  try {
-    // Another host name makes the image requests cross-origin, as on a website that embeds them.
-    await page.goto(`http://localhost:${PORT}/healthz`);
-    await page.setContent(`<img src="${url}/card/alice.png"><img src="${url}/card/bob.svg">`);
-    await expect(page.locator("img").first()).toHaveJSProperty("naturalWidth", 1200);
-    await expect(page.locator("img").last()).toHaveJSProperty("naturalWidth", 320);
-  } finally {
-    await server.stop();
-  }
-  expect(server.output().match(/npm install @napi-rs\/canvas/g)).toHaveLength(1);
+  await expectEveryFeature(page, {
+    folder,
+    command: ["npx", "--no", "--", "nara-tab"],
+    hasLibrary: true,
+  });
 });

@@ -46,6 +46,8 @@ function installChromium(): string {
     installDebianChromium();
     return debianChromiumPath;
   }
-  execSync("npx playwright install --no-shell chromium", { stdio: "inherit" });
+  // The download needs the real internet.
+  const env = { ...process.env, NODE_OPTIONS: "" };
+  execSync("npx playwright install --no-shell chromium", { stdio: "inherit", env });
   return chromium.executablePath();
 }

@@ -1,11 +1,12 @@
-/** Packs the project, and installs the package into an empty folder. */
+/** Installs the project into an empty folder, in each of the ways that npm offers. */
 import { execSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 
 export const { version } = JSON.parse(readFileSync("package.json", "utf8"));
-export const archive = `nara-tab-${version}.tgz`;
+const archive = `nara-tab-${version}.tgz`;
 
 export const runIn = (cwd: string, command: string): string =>
   execSync(command, { cwd, encoding: "utf8", stdio: "pipe" });
@@ -39,10 +40,35 @@ export function compileTutorials(folder: string): string {
 }
 
 /** Returns a folder outside the project, so that Node cannot resolve the project's dependencies. */
-export function installPackage(): string {
+export function createProject(): string {
   const folder = mkdtempSync(join(tmpdir(), "nara-package-"));
-  runIn(".", `npm run package --ignore-scripts -- --pack-destination "${folder}"`);
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  runIn(folder, `npm install --prefer-offline --no-audit --no-fund ./${archive}`);
+  return folder;
+}
+
+/** Packs the project into `folder`, and returns the tarball's path. */
+export function packInto(folder: string): string {
+  runIn(".", `npm run package --ignore-scripts -- --pack-destination "${folder}"`);
+  return join(folder, archive);
+}
+
+/** Commits the working tree to a new repository in `folder`, and returns its Git URL. */
+export function commitInto(folder: string): string {
+  const repository = join(folder, "repository");
+  const files = runIn(".", "git ls-files -z --cached --others --exclude-standard").split("\0");
+  for (const file of files.filter(existsSync)) cpSync(file, join(repository, file));
+  // In a Git hook, the inherited environment would select this project's repository.
+  const options = { cwd: repository, env: { PATH: process.env.PATH }, stdio: "pipe" } as const;
+  execSync("git init && git add .", options);
+  execSync("git -c user.name=test -c user.email=test@example.com commit --message test", options);
+  return `git+${pathToFileURL(repository)}`;
+}
+
+export const npmFlags = ["--prefer-offline", "--no-audit", "--no-fund"];
+
+/** Returns a new project that depends on the package. */
+export function installPackage(createSource = packInto): string {
+  const folder = createProject();
+  runIn(folder, `npm install ${npmFlags.join(" ")} "${createSource(folder)}"`);
   return folder;
 }

@@ -41,9 +41,17 @@ export async function storeValue(page: Page, key: string, value: unknown): Promi
 }
 
 /** Runs in the page. */
-export const putInStore = ({ key, value }: { key: string; value: unknown }) =>
+export const putInStore = ({
+  key,
+  value,
+  database = "nara",
+}: {
+  key: string;
+  value: unknown;
+  database?: string;
+}) =>
   new Promise<void>((resolve, reject) => {
-    const opening = indexedDB.open("nara");
+    const opening = indexedDB.open(database);
     opening.onupgradeneeded = () => opening.result.createObjectStore("keep");
     opening.onerror = () => reject(opening.error);
     opening.onsuccess = () => {

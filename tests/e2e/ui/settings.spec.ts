@@ -7,6 +7,27 @@ import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--residents", "0");
 
+test("Safari on a Mac has the switch for notifications, and an iPhone must install the app", async ({
+  browser,
+}) => {
+  for (const maxTouchPoints of [0, 5]) {
+    const page = await browser.newPage();
+    await page.addInitScript((value) => {
+      Object.defineProperties(navigator, {
+        standalone: { value: false },
+        maxTouchPoints: { value },
+      });
+      Object.defineProperty(Notification, "permission", { value: "default" });
+      if (value > 0) Reflect.deleteProperty(window, "PushManager");
+    }, maxTouchPoints);
+    await page.goto(`${server.url}/settings`);
+    const toggle = page.getByRole("checkbox", { name: /^Notifications/ });
+    await expect(
+      maxTouchPoints === 0 ? toggle : page.getByText("To get notifications, add"),
+    ).toBeVisible();
+  }
+});
+
 test("the switches of the settings apply immediately", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");

@@ -291,7 +291,8 @@ test("a fresh device offers one action for a link, a backup or a soul, and confi
   const download = page.waitForEvent("download");
   await button(page, "Save a backup").click();
   const file = await (await download).path();
-  const [soul = "", userData] = readFileSync(file, "utf8").split("\n");
+  const backup = readFileSync(file, "utf8");
+  const soul = /Soul: (\w+)/.exec(backup)?.[1] ?? "";
   const openForm = async (device: Page): Promise<void> => {
     await device.goto(`${url}/sign-in`);
     await device.getByText("Use a backup file").click();
@@ -307,7 +308,7 @@ test("a fresh device offers one action for a link, a backup or a soul, and confi
   for (const [way, begin, shown, confirmation] of [
     ["link", (device: Page) => device.goto(link), "Ana", "Everything from"],
     ["file", choose, "Ana", "Your backup has been restored."],
-    ["long-text", paste(soul.padEnd(2000) + userData), "Ana", "Your backup has been restored."],
+    ["long-text", paste(" ".repeat(2000) + backup), "Ana", "Your backup has been restored."],
     ["soul", paste(soul), shortName(name), "Everything from"],
   ] as const) {
     const device = await browser.newPage();
@@ -362,8 +363,9 @@ async function exportData(page: Page): Promise<unknown> {
   await expect(page.getByText(/^Backed up/)).toBeVisible();
   const download = page.waitForEvent("download");
   await button(page, "Save a backup").click();
-  const [soul, json = ""] = readFileSync(await (await download).path(), "utf8").split("\n");
-  return { soul, userData: JSON.parse(json) };
+  const text = readFileSync(await (await download).path(), "utf8");
+  const [, soul, data = ""] = /Soul: *(\w+).*Data:(.*)Check:/s.exec(text) ?? [];
+  return { soul, userData: JSON.parse(Buffer.from(data, "base64").toString()) };
 }
 
 /**

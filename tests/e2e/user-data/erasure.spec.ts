@@ -49,6 +49,7 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
   await button(phone, "Save a backup").click();
   const backup = test.info().outputPath((await download).suggestedFilename());
   await (await download).saveAs(backup);
+  const unused = await visitAfterBirth(laptop, url);
   await laptop.goto(link);
   await continueAs(laptop, ana);
   await useHereButton(phone).click();
@@ -76,13 +77,17 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await useHereButton(laptop).click();
     await expect(laptop.getByRole("heading", { name: /has been deleted/ })).toBeVisible();
     const saving = laptop.waitForEvent("download");
-    await button(laptop, "Save its data").click();
-    expect(await readFile(await (await saving).path(), "utf8")).toContain(ben);
+    await button(laptop, "Save its data").first().click();
+    const [, data = ""] = (await readFile(await (await saving).path(), "utf8")).split("Data:");
+    expect(Buffer.from(data, "base64").toString()).toContain(ben);
     await inspect(laptop, "other-device");
     const reload = laptop.waitForEvent("load");
     await button(laptop, "Remove from this device").click();
     await reload;
-    await expectNothingStored(laptop);
+    await expect(button(laptop, `Bring back ${shortName(unused)}`)).toBeVisible();
+    await inspect(laptop, "removed");
+    const stored = JSON.stringify(await laptop.context().storageState({ indexedDB: true }));
+    for (const name of [ana, ben]) expect(stored).not.toContain(name);
   });
 
   await test.step("neither the recovery link nor the backup restores the nara", async () => {

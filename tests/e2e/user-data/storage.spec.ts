@@ -26,11 +26,8 @@ async function expectNicknameFeedback(
   await expect(page).toHaveURL(`${server.url}/`);
 }
 
-/**
- * Terminates the worker and reopens the page, so that only persisted state survives. Returns the
- * nara's name.
- */
-async function nameAtNextVisit(page: Page): Promise<string> {
+/** Terminates the worker and reopens the page, so that only persisted state survives. */
+async function reopen(page: Page): Promise<void> {
   const cdp = await page.context().newCDPSession(page);
   await page.goto(`${server.url}/healthz`);
   const { targetInfos } = await cdp.send("Target.getTargets");
@@ -38,8 +35,9 @@ async function nameAtNextVisit(page: Page): Promise<string> {
     if (type === "shared_worker") await cdp.send("Target.closeTarget", { targetId });
   }
   await page.goto(server.url);
-  return naraNameOn(page);
 }
+
+const nameAtNextVisit = (page: Page): Promise<string> => reopen(page).then(() => naraNameOn(page));
 
 test("with all cookies blocked, a nara runs in memory and offers a backup", async ({
   playwright,
@@ -117,4 +115,33 @@ test("a database without its object store gets a new one", async ({ page }) => {
   });
   const name = await visitAfterBirth(page, server.url);
   expect(await nameAtNextVisit(page)).toBe(name);
+});
+
+test("unreadable records are reported until the notice is closed, and newer data stops the app", async ({
+  page,
+}, info) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  const name = await visitAfterBirth(page, server.url);
+  await storeValue(page, "replaced soul", ["garbage", 5]);
+  expect(await nameAtNextVisit(page)).toBe(name);
+  await expect(notice(page)).toContainText("2 saved items on this device couldn't be read");
+  await page.screenshot({ path: info.outputPath("unreadable.png") });
+  await notice(page).getByRole("button", { name: "Close" }).click();
+  await nameAtNextVisit(page);
+  await expect(notice(page)).toHaveCount(0);
+  await storeValue(page, "replaced soul", ["garbage"]);
+  await nameAtNextVisit(page);
+  await expect(notice(page)).toHaveCount(0);
+  await storeValue(page, "unsent postcards", "garbage");
+  await nameAtNextVisit(page);
+  await expect(notice(page)).toContainText("2 saved items");
+  await notice(page).getByRole("button", { name: "Close" }).click();
+
+  await storeValue(page, "format", 2);
+  await expectNicknameFeedback(page, /Couldn't save that/);
+  await expect(notice(page)).toContainText("A newer version");
+  await reopen(page);
+  await expect(page.getByText("A newer version of this app saved your nara")).toBeVisible();
+  await expect(page.getByRole("button")).toHaveText(["Reload page"]);
+  await page.screenshot({ path: info.outputPath("newer.png") });
 });

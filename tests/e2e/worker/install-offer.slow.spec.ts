@@ -43,7 +43,13 @@ test("an ignored offer does not return, but one that was hidden does", async ({ 
 });
 
 test("on iOS, notifications do not cause a second offer", async ({ page, browser }) => {
-  await page.addInitScript(() => Object.defineProperty(navigator, "standalone", { value: false }));
+  await page.addInitScript(() => {
+    Object.defineProperties(navigator, {
+      standalone: { value: false },
+      maxTouchPoints: { value: 5 },
+    });
+    Reflect.deleteProperty(window, "PushManager");
+  });
   await visitAfterBirth(page, server.url);
   await skipNamePrompt(page);
   await openView(page, "/invite");

@@ -91,8 +91,10 @@ test("mail to and from a blocked friend is rejected until the friend is unblocke
 
   await done(ana.block(eveKey, "eve", false));
   await close(eve);
-  await open("eve");
-  expect(ana.view().friends.unreadLetters).toBe(1);
+  await done((await open("eve")).writeLetter(anaKey, "Hello again"));
+  expect(ana.view().friends.all).toMatchObject([
+    { unreadLetters: 1, lastLetter: { text: "Hello again" } },
+  ]);
 });
 
 test("a pending request does not allow its sender to send other mail", async () => {

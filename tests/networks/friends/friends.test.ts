@@ -282,7 +282,7 @@ test("after a friendship is renewed, new letters sort last for the friend who st
   expect(friendOf(ben)?.lastLetter?.text).toBe("4");
 });
 
-test("a rejected letter is not resent until the friendship is renewed", async () => {
+test("a rejected letter is not resent, even once the friendship is renewed", async () => {
   const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
   const ana = await open("ana");
   await done(ana.removeFriend(benKey));
@@ -292,7 +292,8 @@ test("a rejected letter is not resent until the friendship is renewed", async ()
   await clock.pass({ minutes: 1 });
   expect(requests).not.toHaveBeenCalledWith("mail.send", expect.anything());
   await done(ana.acceptInvitation((await done(ben.invite())).code));
-  expect(friendOf(ben)?.lastLetter?.state).toBe("delivered");
+  expect(friendOf(ben)).toMatchObject({ standing: "friend", lastLetter: { state: "rejected" } });
+  expect(friendOf(ana)?.lastLetter).toBeNull();
 });
 
 test("a mailbox update that exceeds the quota is reported", async () => {

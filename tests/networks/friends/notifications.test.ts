@@ -4,9 +4,11 @@
  */
 
 import { createECDH, randomBytes } from "node:crypto";
+import fc from "fast-check";
+import * as v from "valibot";
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../../src/adapters/random.ts";
-import { type ApiParams, apiLimits } from "../../../src/app/base/server-api.ts";
+import { type ApiParams, apiLimits, pushDeviceSchema } from "../../../src/app/base/server-api.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
 import { msOf } from "../../../src/nara/base/nanoseconds.ts";
 import { err, ok } from "../../../src/nara/base/result.ts";
@@ -15,6 +17,8 @@ import { limits } from "../../../src/server/base/limits.ts";
 import { createMetrics } from "../../../src/server/base/metrics.ts";
 import { createDailyQuota } from "../../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
+import { encodeJson } from "../../../src/server/store/store.ts";
+import { tables } from "../../../src/server/store/tables.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
 
@@ -234,14 +238,61 @@ test("subscriptions are limited per user and per client IP", async () => {
 });
 
 test.each([
-  { timeZone: "Moon/Base" },
-  { subscription: { endpoint: "https://push.example/", keys: { p256dh: "x", auth: "y" } } },
-])("a subscription with %j is reported as gone", async (fault) => {
-  const { update, notify, quietHours } = await start();
-  const subscribe = { ...device("laptop"), ...fault };
-  await update({ subscribe, quietHours: quietHours(60, 120) });
+  { endpoint: "https://push.example/laptop", keys: { p256dh: "x", auth: "y" } },
+  { endpoint: "https://push.example/laptop", keys: { ...keys, p256dh: "A".repeat(87) } },
+  { endpoint: "laptop", keys },
+])("unusable subscription %# is refused on arrival", async (subscription) => {
+  const { update, notify, sent, log } = await start();
+  const subscribe = { ...device("laptop"), subscription };
+  expect(await update({ subscribe })).toMatchObject(ok({ error: "unusable" }));
   await notify();
-  expect(await update({ subscribe })).toMatchObject(ok({ error: "gone" }));
+  expect([sent, log]).toEqual([["phone"], []]);
+});
+
+test("in an unknown time zone, the quiet hours follow the device's UTC offset", async () => {
+  const { notify, update, quietHours, ttlsS, clock } = await start();
+  const subscribe = { ...device("phone"), timeZone: "Etc/Unknown", utcOffsetMin: 9 * 60 };
+  await update({ subscribe, quietHours: quietHours(-10, 10) });
+  await notify();
+  await clock.pass({ minutes: 10 });
+  await notify();
+  expect(ttlsS).toEqual([(1440 - 20) * 60]);
+  expect(await update({ subscribe })).toMatchObject(ok({ error: undefined }));
+});
+
+test("no value of a device, new or already stored, ends a subscription", async () => {
+  const value = fc.oneof(
+    fc.constantFrom("Etc/Unknown", "Moon/Base", "+25:00", "", "x".repeat(99), undefined, 1e9),
+    fc.jsonValue({ maxDepth: 1 }),
+  );
+  const values = fc.record({ timeZone: value, utcOffsetMin: value, language: value });
+  const damage = fc.option(fc.record({ quietHours: value, neighbour: value }));
+  await fc.assert(
+    fc.asyncProperty(values, damage, async (odd, stored) => {
+      const { update, notify, sent, store, clock } = await start();
+      // At least one of two letters, an hour apart, is outside this minute in every zone.
+      const quietHours = { fromMinute: 0, toMinute: 1 };
+      const phone = { ...device("phone"), ...odd };
+      const unusable = { endpoint: "https://push.example/old", keys: { p256dh: "x", auth: "y" } };
+      const old = { ...device("old"), subscription: unusable, isGone: false };
+      const table = store.table(tables.pushSubscriptions);
+      if (stored === null)
+        await update({ subscribe: v.parse(pushDeviceSchema, phone), quietHours });
+      else {
+        const devices = [stored.neighbour, old, { ...phone, isGone: false }];
+        const entry = { devices, quietHours: stored.quietHours ?? quietHours };
+        await table.put(user("ana").key, encodeJson(entry));
+      }
+      await notify();
+      await clock.pass({ minutes: 61 });
+      await notify();
+      expect(sent).toContain("phone");
+      expect(new TextDecoder().decode(await table.get(user("ana").key))).not.toContain(
+        '"isGone":true',
+      );
+    }),
+    { seed: 1, numRuns: 40 },
+  );
 });
 
 /**
@@ -274,6 +325,14 @@ test("all devices are notified, unless the active device has the focus or sets q
   await done(laptop.subscribePush(device("laptop")));
   await write();
   expect(sent).toEqual(["phone", "laptop"]);
+});
+
+test("a failed push is not retried once the user has returned to the page", async () => {
+  const { ana, done, write, sent } = await startFriends({ status: 503, retryAfter: "60" });
+  await done(ana.subscribePush(device("phone")));
+  await write();
+  await done(ana.setFocused(true), 120);
+  expect(sent).toEqual(["phone"]);
 });
 
 test("a late renewal does not turn notifications on again", async () => {

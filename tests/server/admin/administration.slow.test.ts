@@ -40,8 +40,9 @@ test("a running server is backed up through a pipe and restored, also with a lon
   await allowSenders((await original.join("bob")).server, "alice");
   await send((await original.join("alice")).server, mailTo("bob"));
   expect(statSync(join(source, "store.lock")).mode & 0o777).toBe(0o600);
-  const status = await admin("status", "--data-dir", source);
-  expect(status).toMatch(/^servers +1 running.*users: 2$/m);
+  const status = await admin("status", "--verbose", "--data-dir", source);
+  expect(status).toMatch(/^servers +1 running/m);
+  expect(status).toMatch(/^active +2 now, 2 in the last 24 hours/m);
   expect(status).toMatch(/^mail +1 /m);
   const { bytes } = await runAdmin(["export", "-", "--data-dir", source]);
   const restore = (...switches: string[]) =>

@@ -33,11 +33,10 @@ test("core.autocrlf changes no source, script, fixture or image", () => {
   expect(files.filter(isChanged)).toEqual([]);
 });
 
-test.for(["start", "dev", "test", "build", "package"])(
+test.for(["start", "dev", "test", "build", "package", "prepare"])(
   "without the development dependencies, npm run %s says how to install them",
   (script) => {
-    const cwd = copyToNewFolder("package.json", "scripts", "public");
-    mkdirSync(join(cwd, "src"));
+    const cwd = copyToNewFolder("package.json", "scripts");
     const { status, stderr } = spawnSync("npm", ["run", script, "--ignore-scripts"], {
       cwd,
       encoding: "utf8",
@@ -47,16 +46,66 @@ test.for(["start", "dev", "test", "build", "package"])(
   },
 );
 
-test.for(["true", "false"])(
-  "with ignore-scripts=%s, npm pack fails instead of packing no build",
-  (value) => {
-    const cwd = copyToNewFolder("package.json", ".npmrc");
-    const env = { PATH: process.env.PATH, HOME: cwd, npm_config_ignore_scripts: value };
-    const { status, stdout, stderr } = spawnSync("npm", ["pack"], { cwd, env, encoding: "utf8" });
-    expect(stdout + stderr).toMatch(/npm.run.package/);
-    expect(status).not.toBe(0);
-  },
-);
+test("a package that was packed without scripts says so when it is run or imported", () => {
+  const cwd = copyToNewFolder("package.json", "entries");
+  const tarball = execFileSync("npm", ["pack", "--ignore-scripts", "--silent"], { cwd });
+  const project = newFolder();
+  const installed = join(project, "node_modules/nara-tab");
+  mkdirSync(installed, { recursive: true });
+  execFileSync("tar", ["-xf", String(tarball).trim(), "--strip-components=1", "-C", installed], {
+    cwd,
+  });
+  const { bin } = JSON.parse(readFileSync("package.json", "utf8"));
+  const asModule = (code: string) => ["--input-type=module", "--eval", code];
+  for (const args of [
+    [join(installed, bin["nara-tab"])],
+    asModule('import { createNara } from "nara-tab"'),
+    asModule('import { startServer } from "nara-tab/server"'),
+    asModule('import "nara-tab/testing"'),
+    ["--eval", 'require("nara-tab")'],
+  ]) {
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: project });
+    expect(String(stderr), args.join(" ")).toMatch(/buil[dt].*again with --ignore-scripts=false/);
+    expect(status).toBe(1);
+  }
+});
+
+test("a build is repeated if a source changes, but not if npm only rewrites a file", () => {
+  const cwd = copyToNewFolder("package.json", "package-lock.json", "entries", "scripts", "public");
+  writeFiles(cwd, {
+    "node_modules/vite/index.js": "exports.createBuilder = () => ({ buildApp() {} });",
+    "scripts/build-library.mjs": "",
+    "src/a.ts": "",
+    "dist/library/index.js": "",
+    "dist/page/index.html": "",
+    "dist/server/main.js": "",
+  });
+  const builds = () =>
+    String(spawnSync(process.execPath, ["scripts/build-if-needed.mjs"], { cwd }).stderr) !== "";
+  expect(builds()).toBe(true);
+  cpSync("package-lock.json", join(cwd, "package-lock.json"));
+  expect(builds()).toBe(false);
+  writeFiles(cwd, { "src/a.ts": "export {};" });
+  expect([builds(), builds()]).toEqual([true, false]);
+  rmSync(join(cwd, "dist/page"), { recursive: true });
+  expect(builds()).toBe(true);
+});
+
+test("every version of Node that the package admits suits its dependencies", () => {
+  const engines = ":attr(engines, [node])";
+  const admits = (version: string) => `:semver(${version}, ${engines})`;
+  const rejects = (version: string) => `${engines}:not(.optional):not(${admits(version)})`;
+  const findNames = (selector: string): string[] =>
+    JSON.parse(String(execFileSync("npm", ["query", "--package-lock-only", selector]))).map(
+      ({ name }: { name: string }) => name,
+    );
+  expect(findNames(`:root${admits("24.0.0")} ${rejects("21.7.0")}`)).toContain("vite");
+  const versions = "20.18.0 20.19.0 21.7.0 22.0.0 22.12.0 22.13.0 23.11.0 24.0.0 25.0.0 26.0.0";
+  const conflicts = versions
+    .split(" ")
+    .map((version) => `:root${admits(version)} ${rejects(version)}`);
+  expect(findNames(conflicts.join(", "))).toEqual([]);
+});
 
 function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
   for (const [path, text] of Object.entries(files)) {

@@ -11,6 +11,7 @@ import { networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { tryToListen } from "../../../src/relay/admission/http-server.ts";
+import { onFakeInternet } from "../../support/environment.ts";
 import {
   eventually,
   foldersForFile,
@@ -81,7 +82,7 @@ test("the advice of npm start works as printed, and one Ctrl+C then shuts down g
   await serverForTest(`--port ${port}`, inProcess);
   const events = join(newFolder(), "my events.jsonl");
   // bash replaces itself with the server, which then gets each signal from npm too.
-  const env = { PATH: process.env.PATH, npm_config_script_shell: "bash" };
+  const env = onFakeInternet({ PATH: process.env.PATH, npm_config_script_shell: "bash" });
   const line = `npm start -- --port ${port} --plaza-tcp off --data-dir off --export-events "${events}"`;
   const { stderr } = spawnSync(line, { shell: "bash", env, encoding: "utf8", timeout: 120_000 });
   const advice = /`(npm start .*)`/.exec(stderr)![1]!;

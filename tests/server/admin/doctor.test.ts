@@ -24,7 +24,10 @@ test("a correct server passes, and stores no user", async () => {
   const data = ["--data-dir", createFolder().path];
   const { url } = await start([...data, "--residents", "1", "--persist-residents", "off"]);
   const readUsage = async () =>
-    (await runServer(["status", ...data], inProcess)).stdout.replace(/^met-looks.*/m, "");
+    (await runServer(["status", "--verbose", ...data], inProcess)).stdout.replace(
+      /^(met-looks|disk).*/gm,
+      "",
+    );
   const before = await readUsage();
   const { code, output } = await doctor([url]);
   expect(code, output).toBe(0);

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { tryToListen } from "../../../src/relay/admission/http-server.ts";
+import { onFakeInternet } from "../../support/environment.ts";
 import { writeTestCertificate } from "../support/certificate.ts";
 import { foldersForFile, serverForTest } from "../support/fixtures.ts";
 import { buildFolder, freeRange, type StartOptions } from "../support/server.ts";
@@ -26,7 +27,7 @@ const imageEnv = { PORT: String(port + 1) };
 const checkHealth = (cwd: string, ...args: string[]) =>
   promisify(execFile)(process.execPath, [link, ...healthArgs, ...args], {
     cwd,
-    env: imageEnv,
+    env: onFakeInternet(imageEnv),
   }).then(
     ({ stdout }) => `0 ${stdout}`,
     ({ code, stderr }) => `${code} ${stderr}`,

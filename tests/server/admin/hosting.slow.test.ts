@@ -257,6 +257,7 @@ describe("the blocklist", () => {
 
   test("blocks an IP address and a CIDR range immediately, also behind a proxy, until they are removed", async () => {
     const file = join(newFolder(), "blocked");
+    writeFileSync(file, "");
     const relay = await relayForTest(`--blocklist ${file} --trust-proxy 127.0.0.9`, inProcess);
     const { server } = relay;
     const behindProxy = (client: string) => ({

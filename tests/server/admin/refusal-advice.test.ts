@@ -70,7 +70,7 @@ test("the advised command keeps the URLs that a variable has set", async () => {
 });
 
 test.each<[Headers, RegExp]>([
-  [{ host: "a b" }, /proxy must forward.*--public-url/],
+  [{ host: "a b" }, /proxy must forward the browser's Host/],
   [{ host: "nara.example" }, /no Origin header/],
   [{ origin: "null" }, /serve it over HTTP.*--origin/],
   [

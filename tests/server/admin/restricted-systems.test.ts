@@ -26,9 +26,10 @@ test("preview images need no home directory", async () => {
   expect(headers.get("content-type")).toBe("image/png");
 });
 
-test("if the installed renderer fails to load, the log does not advise installing it", async () => {
+test("if the renderer fails to load, a card is the default picture, which other websites may show", async () => {
   const server = await serverForTest("", { env: { NAPI_RS_NATIVE_LIBRARY_PATH: "/missing.node" } });
-  await fetch(`${server.url}/card/alice.png`, { method: "HEAD" });
+  const { headers } = await fetch(`${server.url}/card/alice.png`, { method: "HEAD" });
+  expect(headers.get("content-type")).toBe("image/jpeg");
+  expect(headers.get("cross-origin-resource-policy")).toBe("cross-origin");
   await expect.poll(server.stderr).toContain("preview images");
-  expect(server.stderr()).not.toContain("npm install @napi-rs/canvas");
 });

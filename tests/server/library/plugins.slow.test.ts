@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, expect, test } from "vitest";
+import { onFakeInternet } from "../../support/environment.ts";
 import { eventually, foldersForFile, serverForTest, startupErrorOf } from "../support/fixtures.ts";
 import { buildFolder, runServer } from "../support/server.ts";
 
@@ -23,7 +24,7 @@ function writeModule(name: string, code: string, parent = folder): string {
 /** Runs a program until it exits by itself, and returns the JSON that it has printed. */
 async function runProgram(name: string, code: string, env = {}): Promise<unknown> {
   const file = writeModule(name, `import { startServer } from "nara-tab/server";\n${code}`);
-  const options = { cwd: newFolder(), env, timeout: 100_000 };
+  const options = { cwd: newFolder(), env: onFakeInternet(env), timeout: 100_000 };
   return JSON.parse((await promisify(execFile)(process.execPath, [file], options)).stdout);
 }
 
@@ -110,9 +111,10 @@ test.for<[string, string, string]>([
   expect(error).toContain(message);
 });
 
-test("a plugin outside the package is told where to move", async () => {
-  const file = writeModule("outside", "", newFolder());
-  expect(await startupErrorOf(`--plugin ${file}`)).toContain(`${file} cannot import "nara-tab"`);
+test("a plugin outside the package imports the server's library", async () => {
+  const code = `export default service({ name: "outside", setup() { throw new Error("it ran"); } });`;
+  const file = writeModule("outside", code, newFolder());
+  expect(await startupErrorOf(`--plugin ${file}`)).toContain("it ran");
 });
 
 test("a missing plugin stops the server, but not an administration command", async () => {

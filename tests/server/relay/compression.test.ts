@@ -14,7 +14,7 @@ import {
 } from "../support/relay.ts";
 
 const echo = "echo@private-mesh.invalid";
-const text = "howdy ".repeat(500);
+const text = Array.from({ length: 500 }, (_, index) => `howdy ${index}`).join();
 const gzipped: HeadFields = [["content-encoding", "gzip"]];
 const received: MeshRequest[] = [];
 let relay: RunningRelay;
@@ -87,11 +87,32 @@ test("pending requests count against the memory limit with their plain size", as
   let arrived = 0;
   await relay.join("silent", { handler: () => new Promise(() => (arrived += 1)) });
   const { sendFrames } = await relay.openRawTunnel("mallory");
-  const body = gzipSync(Buffer.alloc(plainBytes));
+  const body = gzipSync(Buffer.concat([randomBytes(plainBytes / 8)], plainBytes));
   const head = headTo("silent@private-mesh.invalid", gzipped);
   for (let index = 0; index < count; index++) sendFrames(requestFrame(2 * index + 1, head, body));
   await until(() => arrived === count);
   expect(await relay.metric("buffered_bytes")).toBeGreaterThan(count * plainBytes);
+});
+
+test("a few compressed bytes cannot make the relay send a peer tens of megabytes", async () => {
+  const { sendFrames, frames } = await relay.openRawTunnel("amplifier", { from: "127.8.8.8" });
+  let arrivedBytes = 0;
+  await relay.join("sink", {
+    async handler({ body }) {
+      arrivedBytes += body.length;
+      return { status: 204, headers: new Map(), body: new Uint8Array() };
+    },
+  });
+  const body = gzipSync(Buffer.alloc(64 * 1024));
+  const head = headTo("sink@private-mesh.invalid", gzipped);
+  for (let batch = 1; batch <= 10; batch++) {
+    for (let index = 50 * batch - 50; index < 50 * batch; index++)
+      sendFrames(requestFrame(2 * index + 1, head, body));
+    await until(() => frames.length === 50 * batch);
+  }
+  expect(frames).toContainEqual(expect.objectContaining({ type: "cancel", reason: "busy" }));
+  expect(arrivedBytes).toBeGreaterThan(0);
+  expect(arrivedBytes).toBeLessThan(5_000_000);
 });
 
 test("responses that arrive at once are compressed in turn, while others are served", async () => {

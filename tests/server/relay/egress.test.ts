@@ -73,7 +73,6 @@ describe("with public addresses", () => {
       env: {
         FAKE_INTERNET: JSON.stringify({ port: internet.port, networks, names, laterNames, log }),
       },
-      nodeOptions: ["--import", new URL("../support/fake-internet.mjs", import.meta.url).href],
     });
   };
   const nameAt = (address: string): string => `nara-${clientIpOf(address).replaceAll(".", "-")}`;
@@ -308,30 +307,31 @@ describe("with public addresses", () => {
     expect(outcome).toBe(`1008 the name ${name} belongs to another key here`);
     expect((await relay.handshake(name)).outcome).toContain('"address"');
   });
-});
 
-test.each([
-  ["127.0.0.1:9001", "--allow-egress 127.0.0.0/8"],
-  ["192.168.1.7:7433", "--allow-egress 192.168.1.7:7433"],
-])(
-  "the first blocked request to %s logs the hint %s, and later ones log nothing",
-  async (address, hint) => {
-    const own = await forThisTest(startRelay(await publicMesh()));
-    const alice = await own.join("alice");
-    // The first two get no hint, because the option would not help with a metadata address or with a
-    // nara of this server that has left.
-    for (const to of [
-      "169.254.169.254:80",
-      alice.address.replace("alice@", "bob@"),
-      address,
-      "10.0.0.7:7433",
-    ]) {
-      expect(await alice.fetchText(to)).not.toMatch(/^200/);
-    }
-    await own.stop();
-    expect(own.server.stderr().match(/--allow-egress \S*\d/g)).toEqual([hint]);
-  },
-);
+  test.each([
+    ["127.0.0.1:9001", "--allow-egress 127.0.0.0/8"],
+    ["192.168.1.7:7433", "--allow-egress 192.168.1.7:7433"],
+  ])(
+    "the first blocked request to %s logs the hint %s, and later ones log nothing",
+    async (address, hint) => {
+      const own = await forThisTest(startOnFakeInternet(await publicMesh()));
+      const alice = await own.join("alice");
+      // The first two get no hint, because the option would not help with a metadata address or with a
+      // nara of this server that has left.
+      for (const to of [
+        "169.254.169.254:80",
+        alice.address.replace("alice@", "bob@"),
+        address,
+        "10.0.0.7:7433",
+      ]) {
+        expect(await alice.fetchText(to)).not.toMatch(/^200/);
+      }
+      await own.stop();
+      expect(logged("connect")).toEqual([]);
+      expect(own.server.stderr().match(/--allow-egress \S*\d/g)).toEqual([hint]);
+    },
+  );
+});
 
 describe("with --allow-egress 127.0.0.1", () => {
   const ok = "HTTP/1.1 200 OK\r\n";

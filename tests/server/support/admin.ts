@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { buffer, text } from "node:stream/consumers";
 import { expect } from "vitest";
+import { onFakeInternet } from "../../support/environment.ts";
 import { buildFolder } from "./server.ts";
 
 export async function runAdmin(
@@ -12,7 +13,7 @@ export async function runAdmin(
   env: NodeJS.ProcessEnv = {},
 ) {
   const main = join(buildFolder, "server", "main.js");
-  const child = spawn(process.execPath, [main, ...args], { env });
+  const child = spawn(process.execPath, [main, ...args], { env: onFakeInternet(env) });
   child.stdin.on("error", () => {}).end(input);
   const [[code], bytes, stderr] = await Promise.all([
     once(child, "close"),

@@ -4,6 +4,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { onFakeInternet } from "../../support/environment.ts";
 import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 
 export const buildFolder = fileURLToPath(new URL("../../../dist", import.meta.url));
@@ -140,7 +141,7 @@ function runInChildProcess(
   const main = join(build, "server", "main.js");
   const [command = "", ...args] = [...wrapper, process.execPath, ...nodeOptions, main, ...options];
   const child = spawn(command, args, {
-    env: { ...loaderVariables, ...env },
+    env: onFakeInternet({ ...loaderVariables, ...env }),
     cwd,
     stdio: ["ignore", "pipe", "pipe"],
   });

@@ -1,5 +1,6 @@
 /** Tests erasure on a real server by searching its files afterwards (docs/reference/privacy.md). */
 
+import { createECDH } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../../src/nara/codec/sha256.ts";
 import { chauTopic, heyThereTopic } from "../../../src/nara/events/presence.ts";
@@ -50,7 +51,7 @@ async function useApi(relay: RunningRelay) {
   await unwrap(first.server.request("mail.sendFriendRequest", mailTo("carol")));
   for (const { server } of [first, bob]) await unwrap(append(server, "AAAA"));
   await unwrap(first.server.request("recovery.set", { id: recoveryId, wrappedSoul: "AAAA" }));
-  const keys = { p256dh: "key", auth: "secret" };
+  const keys = { p256dh: createECDH("prime256v1").generateKeys("base64url"), auth: "A".repeat(22) };
   const subscription = { endpoint: "https://push.example/alice", keys };
   const subscribe = { subscription, timeZone: "UTC", language: "en" };
   await unwrap(first.server.request("push.update", { subscribe, unsubscribe: [] }));

@@ -8,7 +8,7 @@ import { fetchPath, type HttpOptions, statusAt } from "../support/web-client.ts"
 const relay = await startRelay([
   "--verbose",
   "--public-url",
-  "https://nara.example",
+  "https://nara.example,http://nara.lan:8080",
   ...(await publicMesh()),
 ]);
 afterAll(relay.stop);
@@ -52,6 +52,17 @@ test("a missing cookie, a missing soul and an invalid key get different status c
     (await fromPage("POST", { headers: { cookie: `nara-recovery=${unknownKey}` } })).status,
   ).toBe(410);
   expect((await fromPage("PUT", { body: `${key}; Path=/` })).status).toBe(400);
+});
+
+test("a page on plain HTTP gets no cookie, and can delete one that it has", async () => {
+  const request = (method: string, body = "") =>
+    fetchPath(relay.server, "/recovery/cookie/8080", {
+      method,
+      body,
+      headers: { origin: "http://nara.lan:8080" },
+    });
+  expect((await request("PUT", key)).headers).not.toHaveProperty("set-cookie");
+  expect(String((await request("DELETE")).headers["set-cookie"])).toContain("Max-Age=0");
 });
 
 test("behind a proxy that terminates TLS, the cookie is Secure", async () => {

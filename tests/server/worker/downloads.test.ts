@@ -33,7 +33,7 @@ test.each([
   ["dreams", "listDreams"],
   ["sync", "wrapped-souls"],
   ["notifications", "renewPush"],
-  ["backups", "exportBackup"],
+  ["backups", "NARA BACKUP"],
   ["queries for the Network page", "compareOpinions"],
   ["texts of the app", texts.devices.code.picture],
 ])("unlike the app, a website village has no %s", (_, text) => {

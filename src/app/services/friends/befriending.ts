@@ -29,7 +29,7 @@ import {
   profiles,
   verifyCard,
 } from "./contacts.ts";
-import { type Conversations, messageRecordId, messages } from "./conversations.ts";
+import { type Conversations, isRefused, messageRecordId, messages } from "./conversations.ts";
 import { invitationView, ownInvitationView } from "./friends-view.ts";
 import {
   decryptInvitation,
@@ -181,7 +181,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     if (!acceptance.ok) return acceptance;
     await waitAtMost(nara, serverTimeoutMs, outbox.flush());
     const state = conversations.stateOf(key, acceptance.value);
-    if (state !== "rejected" && state !== "erased") return ok(card);
+    if (!isRefused(state) && state !== "erased") return ok(card);
     const undone = await userData.update((transaction) => {
       transaction.delete(messages, messageRecordId(key, acceptance.value.id));
       if (conversations.with(key).all.length === 1) transaction.delete(friendships, key);

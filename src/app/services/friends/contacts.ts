@@ -117,8 +117,9 @@ export const listFriends = (userData: UserData): Friend[] =>
 /**
  * Returns the unexpired invitations in order of expiry, each with the keys that have redeemed it.
  */
-export const listOpenInvitations = (userData: UserData, nowMs: number) =>
-  userData
+export function listOpenInvitations(userData: UserData, nowMs: number) {
+  const redeemed = userData.ids(redemptions);
+  return userData
     .entries(invitations)
     .filter(([, { expiresAtMs }]) => expiresAtMs > nowMs)
     .map(([secret, invitation]) => ({
@@ -126,13 +127,11 @@ export const listOpenInvitations = (userData: UserData, nowMs: number) =>
       secret,
       redeemedBy: v.parse(
         validItemsOf(keySchema),
-        userData
-          .ids(redemptions)
-          .filter((id) => id.startsWith(secret))
-          .map((id) => id.slice(secret.length + 1)),
+        redeemed.filter((id) => id.startsWith(secret)).map((id) => id.slice(secret.length + 1)),
       ),
     }))
     .sort((a, b) => a.expiresAtMs - b.expiresAtMs);
+}
 
 export const listRequests = (userData: UserData): Invitation[] =>
   userData.get(friendRequests, "all") ?? [];

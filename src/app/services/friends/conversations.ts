@@ -30,14 +30,16 @@ const messageSchema = v.object({
 });
 export type FriendMessage = v.InferOutput<typeof messageSchema> & { readonly id: string };
 
-const storedStates = [...sendResults, "delivered", "read"] as const;
+const storedStates = [...sendResults, "unconfirmed", "delivered", "read"] as const;
 /**
  * The delivery state of a message.
  *
  * | state | direction | meaning |
  * |---|---|---|
  * | pending | outgoing | the message has not reached the server yet |
- * | sent, full, no-mailbox, rejected, erased | outgoing | the server's last response |
+ * | sent, full, no-mailbox, erased | outgoing | the server's last response |
+ * | rejected | outgoing | the friend's mailbox has refused the only copy, so the message never arrives |
+ * | unconfirmed | outgoing | the friend's mailbox has refused a copy, but another may have arrived, or may still |
  * | delivered | outgoing | the friend has sent a signed receipt |
  * | unread, read | incoming | whether the user has seen the message |
  *
@@ -58,6 +60,20 @@ export const sequenceFloors = collection("sequence-floors", sequenceSchema);
 
 export const messageRecordId = (friendKey: string, id: string): string => `${friendKey} ${id}`;
 
+/**
+ * Names the local value that marks a message of which no copy has left this device. It is not
+ * synced, because other devices cannot know that.
+ */
+export const unsentMark = (friendKey: string, id: string): string =>
+  `unsent ${messageRecordId(friendKey, id)}`;
+
+/** Returns whether the friend's mailbox has refused the last attempt to send a message. */
+export const isRefused = (state: MailState | undefined): boolean =>
+  state === "rejected" || state === "unconfirmed";
+
+/** A game cannot go on without its move, so the outbox never gives up on one. */
+export const mayAbandon = ({ content }: FriendMessage): boolean => content.type !== "move";
+
 export interface Conversation {
   /** All messages, oldest first. */
   readonly all: FriendMessage[];
@@ -65,6 +81,7 @@ export interface Conversation {
   readonly mine: MessagesByType;
   readonly theirs: MessagesByType;
   readonly byId: Map<string, FriendMessage>;
+  /** The messages that the outbox still tries to deliver. */
   readonly undelivered: Set<FriendMessage>;
   readonly unread: Set<FriendMessage>;
   /** Incremented on every change. */
@@ -116,7 +133,8 @@ export function indexConversations(userData: UserData): Conversations {
     for (const message of ids.flatMap((id) => conversation.byId.get(id) ?? [])) {
       const state = stateOf(friendKey, message);
       const unsettled = message.isMine ? conversation.undelivered : conversation.unread;
-      if (state === "delivered" || state === "read") unsettled.delete(message);
+      const isAbandoned = state === "rejected" && mayAbandon(message);
+      if (state === "delivered" || state === "read" || isAbandoned) unsettled.delete(message);
       else unsettled.add(message);
     }
   };
@@ -163,6 +181,7 @@ export function indexConversations(userData: UserData): Conversations {
       const sequence = Math.min(sequenceOf(friendKey) + 1, maxSequence);
       const message = { ...draft, sequence, isMine: true };
       transaction.set(messages, messageRecordId(friendKey, id), message);
+      transaction.setLocal(unsentMark(friendKey, id), "true");
       return { ...message, id };
     },
   };

@@ -23,6 +23,7 @@ import {
   type FriendMessage,
   findCurrentGame,
   type GameRecord,
+  isRefused,
   latestOf,
   listGames,
   type MailState,
@@ -81,7 +82,8 @@ export interface FriendView extends NaraCard {
   readonly sinceMs: number;
   /**
    * The state of the friendship. `invited`: this nara has accepted an invitation, and the inviter
-   * has not responded yet. `rejected`: the friend's mailbox rejects mail from this nara.
+   * has not responded yet. `rejected`: the friend's mailbox has refused this nara's latest message,
+   * and the friend has sent none since.
    */
   readonly standing: "friend" | "invited" | "rejected";
   /**
@@ -259,6 +261,9 @@ function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): 
   const [lastLetter] = latestOf([mine.letter, theirs.letter], 1);
   const [lastSent] = latestOf(Object.values(mine), 1);
   const lastSentState = lastSent && conversations.stateOf(card.key, lastSent);
+  const [lastReceived] = latestOf(Object.values(theirs), 1);
+  // The friend has not seen a refused message, so the Lamport clock cannot order these two.
+  const isRejected = isRefused(lastSentState) && (lastSent?.atMs ?? 0) >= (lastReceived?.atMs ?? 0);
   return {
     ...card,
     aura: remote?.aura ?? card.aura,
@@ -266,8 +271,7 @@ function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): 
     elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",
     ...(remote?.hat && { hat: { ...remote.hat } }),
     lastSentState,
-    standing:
-      lastSentState === "rejected" ? "rejected" : secret === undefined ? "friend" : "invited",
+    standing: isRejected ? "rejected" : secret === undefined ? "friend" : "invited",
     isBlocked: isBlocked(userData, card.key),
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
     lastLetter:

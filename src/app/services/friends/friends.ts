@@ -15,15 +15,12 @@ import { keySchema } from "../../../nara/base/schemas.ts";
 import { cleanText, excessCharacters, isBlank } from "../../../nara/codec/written-text.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
-import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { activityFeedService } from "../../activity/feed.ts";
-import { appPorts, hpkePort } from "../../base/app-ports.ts";
 import { directMail } from "../../base/direct-mail.ts";
 import { type Hand, hands } from "../../base/hands.ts";
 import { awaitsConnection } from "../../base/server-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
-import { type Transaction, userDataService } from "../../user-data/user-data.ts";
-import { deviceSyncService } from "../user-data/device-sync.ts";
+import type { Transaction } from "../../user-data/user-data.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
   blockedCards,
@@ -41,21 +38,20 @@ import {
 import {
   type Conversations,
   findCurrentGame,
-  indexConversations,
   listGames,
   messageRecordId,
   messageStates,
   messages,
   sequenceFloors,
+  unsentMark,
 } from "./conversations.ts";
 import { conversationView, friendsView, toMessageView } from "./friends-view.ts";
 import { letterLimit } from "./letter-limit.ts";
 import { cardSchema, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { listMailActivities } from "./mail-activity.ts";
-import { createMailbox, createMailReceiver } from "./mailbox.ts";
-import { createOutbox } from "./outbox.ts";
+import { createMailSender, mailSenderNeeds } from "./mail-sender.ts";
+import { createMailReceiver } from "./mailbox.ts";
 import { trackRemoteFriends } from "./remote-friends.ts";
-import { createSealedBox } from "./sealed-box.ts";
 
 /**
  * The server pushes new-mail notifications. Polling is only a fallback for lost notifications, and
@@ -67,37 +63,14 @@ const maxRecentPats = 10;
 
 export const friendsService = builtInService({
   name: "friends",
-  needs: {
-    feed: activityFeedService,
-    presence: presenceService,
-    sync: deviceSyncService,
-    userData: userDataService,
-    ports: appPorts,
-    hpke: hpkePort,
-  },
+  needs: { feed: activityFeedService, ...mailSenderNeeds },
   messages: [directMail],
-  setup(context, { feed, presence, sync, userData, ports, hpke }) {
-    const sealedBox = createSealedBox(
-      context.keyPair,
-      context.identity.soul.seed,
-      context.crypto,
-      hpke,
-    );
-    const nara: FriendsContext = { ...context, ...ports, userData, sealedBox };
-    const { me, personality, server, settings } = nara;
+  setup(context, needs) {
+    const { feed, presence, sync, userData } = needs;
+    const { nara, myCard, conversations, mailbox, outbox } = createMailSender(context, needs);
+    const { me, server } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
-    const myCard = (): NaraCard => ({
-      key: me.publicKey,
-      name: me.name,
-      id: me.id,
-      personality,
-      nickname: settings.preferences.nickname,
-      aura: presence.own.aura(),
-    });
-    const conversations = indexConversations(userData);
     const remoteFriends = trackRemoteFriends(nara);
-    const mailbox = createMailbox(nara, sync, myCard);
-    const outbox = createOutbox(nara, { mailbox, conversations, myCard });
     const mailReceiver = createMailReceiver(nara, {
       sync,
       mailbox,
@@ -235,8 +208,13 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
     transaction.delete(friendships, key);
     transaction.delete(profiles, key);
     transaction.set(sequenceFloors, key, conversations.sequenceOf(key));
-    for (const { id } of conversations.with(key).all)
+    for (const { id } of conversations.with(key).all) {
       transaction.delete(messages, messageRecordId(key, id));
+      if (userData.local.has(unsentMark(key, id)))
+        transaction.setLocal(unsentMark(key, id), undefined);
+    }
+    for (const id of userData.unreadable.ids(messages))
+      if (id.startsWith(messageRecordId(key, ""))) transaction.delete(messages, id);
     return ok(undefined);
   };
 

@@ -14,6 +14,7 @@ import {
   awaitsConnection,
   isUnreadable,
 } from "../../base/server-api.ts";
+import { recordKey } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import type { Sync } from "../user-data/device-sync.ts";
 import {
@@ -71,6 +72,18 @@ export interface Mailbox {
   stop(): void;
 }
 
+/** A friend whose record cannot be read must not be taken for a removed one. */
+function mayLackFriends({ userData, device }: FriendsContext, sync: Sync): boolean {
+  const isOnlyCopy = ["off", "unsupported"].includes(sync.views.sync().state);
+  return (
+    sync.hasGaps() ||
+    (isOnlyCopy && device?.hasUnreadableParts === true) ||
+    userData.unreadable
+      .names()
+      .some((name) => name.startsWith(`record ${recordKey(friendships, "")}`))
+  );
+}
+
 export function createMailbox(nara: FriendsContext, sync: Sync, myCard: () => NaraCard): Mailbox {
   const { userData, server } = nara;
   let lastResult: Exclude<MailboxState, "none"> = "open";
@@ -98,7 +111,7 @@ export function createMailbox(nara: FriendsContext, sync: Sync, myCard: () => Na
       .filter(({ revoked }) => revoked.length <= apiLimits.revokedPerTicket)
       .slice(-apiLimits.tickets);
     const muted = senders.filter((key) => isBlocked(userData, key));
-    return { mode: sync.hasGaps() ? "merge" : "replace", senders, tickets, muted };
+    return { mode: mayLackFriends(nara, sync) ? "merge" : "replace", senders, tickets, muted };
   };
 
   const send = async (): Promise<typeof lastResult> => {
@@ -203,8 +216,8 @@ export function createMailReceiver(nara: FriendsContext, deps: MailReceiverDeps)
     );
     if (!needsReceipt.ok) return err("it cannot be saved");
     if (findFriend(userData, friendKey)) deps.onMailFrom(friendKey);
-    else if (sync.hasGaps() && mail.content.type !== "ask")
-      return err("its sender may be a friend in the unreadable part of the synced data");
+    else if (mayLackFriends(nara, sync) && mail.content.type !== "ask")
+      return err("its sender may be a friend in the unreadable part of the user data");
     if (!needsReceipt.value) return discard();
     const message = { friendKey, id: mail.id };
     unacknowledged.set(slot ?? messageRecordId(friendKey, mail.id), { slot, message });

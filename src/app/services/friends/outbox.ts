@@ -9,12 +9,16 @@
  * | sent-directly | after 30 seconds or a reconnect, or when the friend sends mail |
  * | full | with exponential backoff, after a reconnect, or when the friend sends mail |
  * | no-mailbox | as soon as the friend is seen online, and then like `sent-directly`; otherwise like `full` |
- * | rejected, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |
+ * | rejected | never, because the sender has been told that the message was not delivered |
+ * | unconfirmed, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |
  * | a failed request | with backoff, and in a request of its own, so that a bad message cannot block others |
+ *
+ * The server's refusal says nothing about earlier copies, whose receipt may be lost. A message is
+ * therefore `rejected` only if the refused copy was its first, and otherwise `unconfirmed`.
  */
 
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import { ok, type Result } from "../../../nara/base/result.ts";
+import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { backoffMs } from "../../../nara/base/retry.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { namePrefix } from "../../../nara/runtime/behaviour.ts";
@@ -36,8 +40,10 @@ import {
 import {
   type Conversations,
   compareMessages,
+  mayAbandon,
   messageRecordId,
   messageStates,
+  unsentMark,
 } from "./conversations.ts";
 import { ticketOf } from "./invitation.ts";
 import { type Mail, type NaraCard, newToken, noticeOf } from "./mail.ts";
@@ -62,7 +68,7 @@ const promptAttempts = { max: 3, delayMs: 2000 };
 
 interface Attempt {
   readonly friendKey: string;
-  readonly result: SendResult | "sent-directly";
+  readonly result: SendResult | "unconfirmed" | "sent-directly";
   /** Monotonic milliseconds. */
   readonly atMs: number;
   /** The number of consecutive earlier attempts with the same result. */
@@ -177,15 +183,38 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     attempts.set(id, { friendKey, result, atMs: clock.monotonicMs(), repeats });
   };
 
-  const recordResults = (friendKey: string, batch: Outgoing[], results: readonly SendResult[]) =>
+  /**
+   * Clears the unsent marks of a batch before it leaves, so that a crash cannot leave a false one.
+   * Returns the ids that had a mark.
+   */
+  const takeUnsentMarks = (friendKey: string, batch: readonly Outgoing[]) =>
+    userData.transact(({ setLocal }) => {
+      const ids = batch
+        .map(({ id }) => id)
+        .filter((id) => userData.local.has(unsentMark(friendKey, id)));
+      for (const id of ids) setLocal(unsentMark(friendKey, id), undefined);
+      return ok(ids);
+    });
+
+  const recordResults = (
+    friendKey: string,
+    batch: readonly Outgoing[],
+    results: readonly SendResult[],
+    unsentIds: readonly string[],
+  ) =>
     userData.update((transaction) => {
       const { byId, undelivered } = conversations.with(friendKey);
       for (const [index, { id }] of batch.entries()) {
         const [message, result] = [byId.get(id), results[index]];
         // The receipt can arrive before the server's response.
         if (result === undefined || message === undefined || !undelivered.has(message)) continue;
-        recordAttempt(friendKey, id, result);
-        transaction.set(messageStates, messageRecordId(friendKey, id), result);
+        // A stored state means that another device has sent a copy.
+        const isFirstCopy =
+          unsentIds.includes(id) && conversations.stateOf(friendKey, message) === "pending";
+        const mayStillArrive = !isFirstCopy || !mayAbandon(message);
+        const state = result === "rejected" && mayStillArrive ? "unconfirmed" : result;
+        recordAttempt(friendKey, id, state);
+        transaction.set(messageStates, messageRecordId(friendKey, id), state);
       }
     });
 
@@ -256,12 +285,14 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     const { card, secret } = friend;
     let isResponding = true;
     const sendBatch = async (batch: Outgoing[]): Promise<Result<unknown>> => {
+      const unsentIds = await takeUnsentMarks(card.key, batch);
+      if (!unsentIds.ok) return err("its state cannot be saved");
       const response = hasServer
         ? await sendToServer(friend, batch)
         : ok(batch.map((): SendResult => "no-mailbox"));
       if (!response.ok) return response;
       const results = response.value;
-      await recordResults(card.key, batch, results);
+      await recordResults(card.key, batch, results, unsentIds.value);
       for (const [index, mail] of batch.entries()) {
         if (results[index] === "no-mailbox") {
           if (!isResponding || !acceptsDirectMail(card)) continue;
@@ -330,7 +361,8 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
   };
 }
 
-const isFinal = ({ result }: Attempt): boolean => result === "rejected" || result === "erased";
+const isFinal = ({ result }: Attempt): boolean =>
+  result === "rejected" || result === "unconfirmed" || result === "erased";
 
 const chunks = <Item>(items: readonly Item[], size: number): Item[][] =>
   Array.from({ length: Math.ceil(items.length / size) }, (_, index) =>

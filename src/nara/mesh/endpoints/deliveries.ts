@@ -10,7 +10,7 @@ import type { DropReason } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { decodeGoStream } from "../../codec/go-types.ts";
-import { embedsKey, fromWire, targetOf, wireEvent } from "../../events/sync-event.ts";
+import { embedsKey, fromWire, isLasting, targetOf, wireEvent } from "../../events/sync-event.ts";
 import { runCoroutine } from "../../sync/event-list.ts";
 import { checkZine, ingestZine, readZine, writeZine, zineClaim } from "../../sync/zine.ts";
 import { verifyListAndConfirmName } from "../../trust/keyring.ts";
@@ -169,7 +169,8 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
       // The author of an event for another nara takes success to mean that it will be passed on.
       const wouldNotPersist =
         kind === "social" && targetOf(event.value) !== me.name && isStartingOrStopping(deps);
-      return successResponse(me.name, error === undefined && !wouldNotPersist);
+      if (error !== undefined || wouldNotPersist) return successResponse(me.name, false);
+      return confirmEvent(deps, eventId);
     },
   };
 }
@@ -185,7 +186,15 @@ function confirmServiceEvent(deps: EndpointDeps, id: string, error: DropReason |
   if (error === "rate_limited") return tooManyRequests(1);
   if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");
   // A duplicate is a success, because the response to the first attempt may have been lost.
-  return successResponse(deps.me.name, deps.ledger.has(id));
+  return deps.ledger.has(id) ? confirmEvent(deps, id) : successResponse(deps.me.name, false);
+}
+
+/** Responds with success, but if this nara has a storage, only once a lasting event is written there. */
+async function confirmEvent({ me, ledger, eventStorage }: EndpointDeps, id: string) {
+  // The ledger's copy is verified, whereas a duplicate was dropped by its id alone.
+  const event = ledger.get(id);
+  const isLost = event && isLasting(event) && (await eventStorage?.()?.saveEvent(event)) === false;
+  return isLost ? textResponse(503, "The event cannot be stored") : successResponse(me.name, true);
 }
 
 /**

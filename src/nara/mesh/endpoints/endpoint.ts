@@ -22,6 +22,7 @@ import type { Ledger } from "../../ledger/ledger.ts";
 import type { ReportLookup } from "../../life/go-naras.ts";
 import type { Lives } from "../../life/lives.ts";
 import type { Clout } from "../../projections/clout.ts";
+import type { EventStorage } from "../../sync/dump.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
 import type { EventOrigin } from "../../trust/event-verifier.ts";
@@ -148,6 +149,8 @@ export interface EndpointDeps
   hasSaidChau?(): boolean;
   /** Returns whether stored events are still being loaded into the ledger. */
   isRestoring?(): boolean;
+  /** Returns undefined if this nara holds its events only in memory. */
+  eventStorage?(): EventStorage | undefined;
   coordinates(): Coordinate | undefined;
   neighbour(name: string): MeshNeighbour | undefined;
   neighbours(): Iterable<MeshNeighbour>;

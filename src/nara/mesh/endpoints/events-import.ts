@@ -135,6 +135,8 @@ function createImportHandler(deps: EndpointDeps): PublicEndpoint["handle"] {
     for (const [reason, count] of dropped) {
       if (reason === "unknown_sender" || isSuspicious(reason)) warnings += count;
     }
+    if ((await deps.eventStorage?.()?.saveLedger()) === false)
+      return errorResponse(503, "The events cannot be stored");
     const unproved = countUnprovedCheckpoints((reason) => dropped.get(reason));
     return resultResponse(200, {
       success: true,
@@ -162,7 +164,7 @@ const maxOwnersRequests = 1_000;
 
 type ImportResult = Parameters<(typeof importResponse)["print"]>[0];
 
-const errorResponse = (status: 400 | 403, error: string): MeshResponse =>
+const errorResponse = (status: 400 | 403 | 503, error: string): MeshResponse =>
   resultResponse(status, { success: false, imported: 0, duplicates: 0, warnings: 0, error });
 
 const resultResponse = (status: number, result: ImportResult): MeshResponse =>

@@ -78,6 +78,12 @@ const maxRemarks = 2_000;
 /** A nara publishes its first newspaper within this time after a restart. */
 const justRestartedS = 20;
 
+/** Persists when the user may tease each neighbour again, in Unix milliseconds. 0 means at once. */
+export interface CooldownStore {
+  get(name: string): number | undefined;
+  set(name: string, endsAtMs: number): void;
+}
+
 export const socialService = builtInService({
   name: "social",
   needs: { presence: presenceService, direct: directService },
@@ -101,11 +107,17 @@ export const socialService = builtInService({
     const remarks = new BoundedMap<string, string>(maxRemarks);
 
     const userCooldownEndsMs = new BoundedMap<string, number>(maxReceivers);
+    let cooldownStore: CooldownStore | undefined;
+    const setUserCooldown = (name: string, endsAtMs: number): void => {
+      userCooldownEndsMs.set(name, endsAtMs);
+      cooldownStore?.set(name, endsAtMs);
+    };
     /**
      * Returns when the user may tease this neighbour again, in Unix milliseconds, or 0 if the user
      * has not teased it.
      */
-    const userMayTeaseAtMs = (name: string): number => userCooldownEndsMs.get(name) ?? 0;
+    const userMayTeaseAtMs = (name: string): number =>
+      userCooldownEndsMs.get(name) ?? cooldownStore?.get(name) ?? 0;
 
     const occasionFor = (before: Neighbour, after: Neighbour) => ({
       target: after.name,
@@ -203,9 +215,9 @@ export const socialService = builtInService({
       const minutesLeft = Math.ceil((userMayTeaseAtMs(name) - nowMs) / 60_000);
       if (minutesLeft > 0) return err({ code: "tease-cooldown", name, remainingMin: minutesLeft });
       // Start the cooldown before sending, so that a double click sends only one tease.
-      userCooldownEndsMs.set(name, nowMs + teaseCooldownS * 1000);
+      setUserCooldown(name, nowMs + teaseCooldownS * 1000);
       const sent = await sendTease(userTeasePayload(me.name, name, reason));
-      if (!sent.ok) userCooldownEndsMs.delete(name);
+      if (!sent.ok) setUserCooldown(name, 0);
       userTeases.notify(name);
       return sent;
     };
@@ -234,6 +246,15 @@ export const socialService = builtInService({
        * Subscribes to changes of `userMayTeaseAtMs`. The listener receives the neighbour's name.
        */
       onUserTeased: userTeases.add,
+      /**
+       * Makes the user's cooldowns outlast this run.
+       *
+       * @returns a function to call with a neighbour's name when its stored cooldown has changed
+       */
+      persistCooldowns(store: CooldownStore): (name: string) => void {
+        cooldownStore = store;
+        return userTeases.notify;
+      },
       waveOrStamp,
       /** Sends a resident's scripted gesture. The script must limit its own rate. */
       perform(name: string, gesture: ScriptedGesture) {

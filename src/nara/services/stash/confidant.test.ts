@@ -37,7 +37,7 @@ function scene(opensAtMs: number) {
   const bob = mock.peer("bob");
   const noteStore = createNoteStore(() => 5);
   const sealed = { nonce: new Uint8Array(24), ciphertext: Uint8Array.of(1, 2, 3) };
-  noteStore.store(bob, { owner_id: bob.id, owner: "bob", ...sealed, ts: 1 }, 1);
+  void noteStore.store(bob, { owner_id: bob.id, owner: "bob", ...sealed, ts: 1 }, 1);
   if (nara === undefined) throw new Error("no runtime");
   return { mock, bob, triesMs, returns: createNoteReturns(nara, noteStore) };
 }
@@ -83,4 +83,27 @@ test("a flood of hey_theres causes one more copy after 45 s", async () => {
   for (let count = 0; count < 100; count++) returns.pushAfterRestart(bob.name);
   await mock.clock.advance(600_000);
   expect(triesMs.map((atMs) => Math.floor(atMs / 1000))).toEqual([0, 45]);
+});
+
+test("a note that is deleted while it is being written stays deleted", async () => {
+  const archived = new Set<string>();
+  const noteStore = createNoteStore(() => 5);
+  noteStore.useArchive({
+    takeNotes: () => [],
+    async save({ owner }) {
+      noteStore.delete(owner.name);
+      return archived.add(owner.name).size > 0;
+    },
+    delete: (name) => void archived.delete(name),
+  });
+  const store = (name: string) => {
+    const sealed = { nonce: new Uint8Array(24), ciphertext: Uint8Array.of(1) };
+    return noteStore.store(
+      { name, id: name },
+      { owner_id: name, owner: name, ...sealed, ts: 1 },
+      1,
+    );
+  };
+  expect((await store("bob")).ok).toBe(true);
+  await expect.poll(() => [noteStore.count, archived.size]).toEqual([0, 0]);
 });

@@ -1,10 +1,10 @@
 /**
  * The confidant's side of the stash: stores one encrypted note for each owner (the nara that wrote
- * the note), and sends it back when the owner returns. Notes are held only in memory, and their
- * number and size are bounded (docs/reference/protocol/mesh-runtime-checkpoints.md §4; Weaknesses
- * 5).
+ * the note), and sends it back when the owner returns. Only a resident persists notes. Their number
+ * and size are bounded (docs/reference/protocol/mesh-runtime-checkpoints.md §4; Weaknesses 5).
  */
 
+import pLimit from "p-limit";
 import type { DropReason } from "../../base/drops.ts";
 import { maxFutureNs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
@@ -50,17 +50,31 @@ export function maxOwners(memoryMode: string): number {
   }
 }
 
+/** Where a resident persists the notes that it holds. */
+export interface NoteArchive {
+  /** Hands over the notes of earlier runs. */
+  takeNotes(): readonly StoredNote[];
+  /** Replaces the owner's note, and resolves with its success. Saving a note again renews its TTL. */
+  save(note: StoredNote): Promise<boolean>;
+  delete(ownerName: string): void;
+}
+
+type StoreResult = Result<{ isNew: boolean }, StoreError>;
+
 /** The encrypted notes that this nara holds as a confidant. */
 export interface NoteStore {
   /**
    * Validates and stores a note. `owner` is the verified sender. `isNew` is true if the owner had
    * no note here before.
    */
-  store(
-    owner: Addressee,
-    payload: StorePayload,
-    nowS: number,
-  ): Result<{ isNew: boolean }, StoreError>;
+  store(owner: Addressee, payload: StorePayload, nowS: number): Promise<StoreResult>;
+  /**
+   * Restores the notes of an archive, and writes new ones there first. An owner takes any copy that
+   * it gets back as a confirmation, so a note must not be held before it is written.
+   */
+  useArchive(archive: NoteArchive): void;
+  /** Keeps an owner's note from expiring in the archive. */
+  renew(ownerName: string): Promise<unknown>;
   of(ownerName: string): StoredNote | undefined;
   delete(ownerName: string): void;
   readonly count: number;
@@ -78,6 +92,9 @@ export interface NoteStore {
 export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new"): NoteStore {
   /** The notes by owner name. Ids are not used as keys, because only names are authenticated. */
   const notes = new Map<string, StoredNote>();
+  let archive: NoteArchive | undefined;
+  /** Keeps the archive's notes the same as those in memory. */
+  const writeMutex = pLimit(1);
 
   /** Returns the name of the owner to evict in favour of `owner`, or undefined if there is none. */
   const findEvictable = (owner: Addressee): string | undefined => {
@@ -87,8 +104,26 @@ export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new
     return names.findLast((name) => tierOf(name) === lowest);
   };
 
+  const remove = (ownerName: string): void => {
+    if (notes.delete(ownerName)) archive?.delete(ownerName);
+  };
+
+  const add = async (note: StoredNote): Promise<StoreResult> => {
+    const { owner, ts } = note;
+    const before = notes.get(owner.name);
+    if (before !== undefined && ts < before.ts)
+      return storeError("older than what is kept", "stale");
+    const isFull = before === undefined && notes.size >= limit();
+    const evicted = isFull ? findEvictable(owner) : undefined;
+    if (isFull && evicted === undefined) return storeError("storage limit reached", "stash_full");
+    if (archive !== undefined && !(await archive.save(note))) return notWritten();
+    if (evicted !== undefined) remove(evicted);
+    notes.set(owner.name, note);
+    return ok({ isNew: before === undefined });
+  };
+
   return {
-    store(owner, payload, nowS) {
+    async store(owner, payload, nowS) {
       const invalid = validateStorePayload(payload);
       if (invalid !== undefined) return storeError(invalid, "invalid");
       const { nonce, ciphertext, ts } = payload;
@@ -101,21 +136,29 @@ export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new
         return storeError(`a stash may have at most ${maxStashBytes} bytes`, "too_large");
       }
       if (ts > nowS + maxFutureS) return storeError("ts lies in the future", "future");
-      const before = notes.get(owner.name);
-      if (before !== undefined && ts < before.ts)
-        return storeError("older than what is kept", "stale");
-      if (before === undefined && notes.size >= limit()) {
-        const replaced = findEvictable(owner);
-        if (replaced === undefined) return storeError("storage limit reached", "stash_full");
-        notes.delete(replaced);
-      }
       // Copy the bytes, because they may be a view into a much larger buffer.
       const sealed = { nonce: nonce.slice(), ciphertext: ciphertext.slice() };
-      notes.set(owner.name, { ...sealed, owner, ts, storedAtS: nowS });
-      return ok({ isNew: before === undefined });
+      const note = { ...sealed, owner, ts, storedAtS: nowS };
+      if (archive === undefined) return add(note);
+      return writeMutex.pendingCount < maxWaitingWrites ? writeMutex(add, note) : notWritten();
+    },
+    useArchive(used) {
+      archive = used;
+      for (const note of used.takeNotes()) notes.set(note.owner.name, note);
+    },
+    async renew(ownerName) {
+      if (archive === undefined || writeMutex.pendingCount > 0) return;
+      await writeMutex(() => {
+        const note = notes.get(ownerName);
+        return note && archive?.save(note);
+      });
     },
     of: (ownerName) => notes.get(ownerName),
-    delete: (ownerName) => void notes.delete(ownerName),
+    delete(ownerName) {
+      remove(ownerName);
+      // A note that is being written would otherwise return.
+      if (writeMutex.activeCount + writeMutex.pendingCount > 0) void writeMutex(remove, ownerName);
+    },
     get count() {
       return notes.size;
     },
@@ -127,9 +170,14 @@ export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new
   };
 }
 
+/** Bounds the memory of the notes that wait for a slow archive. */
+const maxWaitingWrites = 32;
+
 const maxFutureS = secondsOf(maxFutureNs);
 
 const storeError = (message: string, reason: DropReason) => err<StoreError>({ message, reason });
+
+const notWritten = () => storeError("the note cannot be written", "stash_full");
 
 const minDelayMs = 100;
 const spreadMs = 500;

@@ -1,7 +1,7 @@
 /**
  * The stash service. This nara backs up its encrypted note (a text that the user writes) on other
- * naras (its confidants), and is itself a confidant for other owners. Their notes are held only in
- * memory.
+ * naras (its confidants), and is itself a confidant for other owners. Their notes are held in
+ * memory, and only a resident also persists them.
  *
  * | received message | what this nara does |
  * |---|---|
@@ -18,6 +18,7 @@
  */
 
 import * as v from "valibot";
+import { detach } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok } from "../../base/result.ts";
 import { chau, heyThere } from "../../events/presence.ts";
@@ -105,10 +106,10 @@ export const stashService = builtInService({
 
     // ── Notes of others ──────────────────────────────────────────────────────────────────────
 
-    nara.onRequest(stashStore, (message) => {
+    nara.onRequest(stashStore, async (message) => {
       const { owner_id } = message.payload;
       const owner = authorOf(message);
-      const result = noteStore.store(owner, message.payload, nowS());
+      const result = await noteStore.store(owner, message.payload, nowS());
       const ack = { owner_id, stored_at: nowS(), success: result.ok };
       if (!result.ok) {
         nara.drop(message, result.error.reason);
@@ -127,6 +128,7 @@ export const stashService = builtInService({
         validateRequestPayload(message.payload) === undefined && owner_id === message.fromId;
       if (!isOwn) nara.drop(message, owner_id === "" ? "invalid" : "not_its_author");
       const note = isOwn ? noteStore.of(message.from) : undefined;
+      if (note !== undefined) detach(noteStore.renew(message.from), nara.log);
       return responseOf(owner_id, request_id, note);
     });
 
@@ -178,6 +180,8 @@ export const stashService = builtInService({
       note: own.note,
       /** Keeps a copy of the note in a storage. Call it in `setup`. */
       useStorage: own.useStorage,
+      /** Persists the notes of other naras. Call it before the start. */
+      useArchive: noteStore.useArchive,
       stats,
       /** Returns whether this nara stores a note for the given name. */
       hasNoteOf,

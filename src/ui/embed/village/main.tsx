@@ -70,10 +70,15 @@ const Village = (props: { readonly page: GuestPage; readonly name: string }) => 
     dialog.showModal();
     setDialogHeight(dialog.scrollHeight);
   };
+  const newerDataText = (): string | undefined => {
+    const host = client.host();
+    const isNewer = host.status === "soul-unreadable" && host.error.code === "storage-newer";
+    return isNewer ? page.catalogue.errors["storage-newer"] : undefined;
+  };
   const Absent = () => (
     <Show
-      when={client.host().status === "soul-unreadable"}
-      fallback={<p role="status">{client.hostError() ?? texts.starting}</p>}
+      when={client.host().status === "soul-unreadable" && !newerDataText()}
+      fallback={<p role="status">{newerDataText() ?? client.hostError() ?? texts.starting}</p>}
     >
       <p role="status">{page.catalogue.unreadable.title}</p>
       <button type="button" onClick={() => void client.request("startAnew", [])}>

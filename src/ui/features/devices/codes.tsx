@@ -6,13 +6,14 @@
 import encodeQR from "qr";
 import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
+import { maxMessageLength } from "../../../shared/secret-search.ts";
 import { TextField } from "../../components/controls.tsx";
 import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
-import { parseLinkCode, parseRecoveryKey } from "./link-code.ts";
+import { findSignInSecret } from "./link-code.ts";
 import "./devices.css";
 
 interface EnterOrShowCodeProps {
@@ -111,8 +112,10 @@ export const CodeForm = (props: CodeFormProps) => {
   const texts = useTexts("devices");
   const [typed, setTyped] = createSignal("");
   const [isScanning, setScanning] = createSignal(false);
-  const parse = (text: string): string | undefined =>
-    parseLinkCode(text) ?? (props.acceptsRecoveryLink ? parseRecoveryKey(text) : undefined);
+  const parse = (text: string): string | undefined => {
+    const secret = findSignInSecret(text);
+    return secret?.type === "link-code" || props.acceptsRecoveryLink ? secret?.value : undefined;
+  };
 
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -131,6 +134,7 @@ export const CodeForm = (props: CodeFormProps) => {
       <TextField
         label={props.acceptsRecoveryLink ? texts.code.orLink : texts.code.label}
         value={typed()}
+        maxLength={maxMessageLength}
         onInput={setTyped}
       >
         <button type="submit" class="primary" disabled={props.feedback.busy()}>

@@ -12,6 +12,8 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
+import { unmangle } from "../../../shared/secret-reader.ts";
+import { findSecrets, maxMessageLength, type SecretShape } from "../../../shared/secret-search.ts";
 import { erasedMarker } from "../../../shared/server-contract.ts";
 import { fetchText, probeServer, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
@@ -54,26 +56,49 @@ export function newLinkCode(): string {
   return inGroups([...values, checksumOf(values)].map((value) => characters[value]).join(""));
 }
 
-/**
- * Parses a link code from typed, pasted or scanned text, which may be a link with the code as its
- * fragment.
- *
- * @returns the code in canonical form, or undefined if the text contains no code or the checksum is
- *   wrong
- */
-export function parseLinkCode(text: string): string | undefined {
-  const code = text
-    .slice(text.lastIndexOf("#") + 1)
-    .replace(/[\s-]/g, "")
-    .toUpperCase()
-    .replaceAll("O", "0")
-    .replace(/[IL]/g, "1");
-  const values = [...code].map((character) => characters.indexOf(character));
-  const isComplete = values.length === randomLength + 1 && values.every((value) => value >= 0);
-  return isComplete && checksumOf(values.slice(0, -1)) === values.at(-1)
-    ? inGroups(code)
-    : undefined;
+export interface SignInSecret {
+  readonly type: "link-code" | "recovery-key";
+  /** In canonical form. */
+  readonly value: string;
 }
+
+/**
+ * Finds a link code or a recovery key in typed, pasted or scanned text, which may be a link or a
+ * whole message. Returns undefined if there is none, or if a code's checksum is wrong.
+ */
+export function findSignInSecret(text: string): SignInSecret | undefined {
+  // A redirector that wraps the link may add a signature, which can pass for a key.
+  const [fragment = ""] = /#[\w -]+/.exec(unmangle(text.slice(0, maxMessageLength))) ?? [];
+  return findKeyOrCode(fragment) ?? findKeyOrCode(text);
+}
+
+function findKeyOrCode(text: string): SignInSecret | undefined {
+  // A part of a wrapped key can pass for a code, so the key comes first.
+  const [key] = findSecrets(text, recoveryKeyShape);
+  if (key !== undefined) return { type: "recovery-key", value: key };
+  const [code] = findSecrets(text, linkCodeShape);
+  return code === undefined ? undefined : { type: "link-code", value: inGroups(code) };
+}
+
+/** Neither alphabet has the letters that can be mistaken for 0 and 1. */
+const withoutLookalikes = (text: string): string => text.replace(/o/gi, "0").replace(/[il]/gi, "1");
+
+const linkCodeShape: SecretShape = {
+  minLength: randomLength + 1,
+  maxLength: randomLength + 1,
+  parse(text) {
+    const code = withoutLookalikes(text).toUpperCase();
+    const values = [...code].map((character) => characters.indexOf(character));
+    const isValid = !values.includes(-1) && checksumOf(values.slice(0, -1)) === values.at(-1);
+    return isValid ? code : undefined;
+  },
+};
+
+const recoveryKeyShape: SecretShape = {
+  minLength: 64,
+  maxLength: 64,
+  parse: (text) => /^[\da-f]+$/.exec(withoutLookalikes(text).toLowerCase())?.[0],
+};
 
 /**
  * Computes a polynomial checksum in GF(32), modulo x⁵ + x² + 1. It detects any single wrong
@@ -153,10 +178,6 @@ export async function withdrawCode(
  */
 export const recoverSoul = async (page: Page, key: string): Promise<ShownResult<UnwrappedNara>> =>
   unwrap(page, key, await fetchText(`recovery/souls/${idOf(key)}`));
-
-/** Extracts the key from a recovery link. Returns undefined if the text contains none. */
-export const parseRecoveryKey = (link: string): string | undefined =>
-  /(?:^|#)([0-9a-f]{64})$/.exec(link.trim())?.[1];
 
 const idOf = (key: string): string => bytesToHex(sha256(utf8ToBytes(key)));
 

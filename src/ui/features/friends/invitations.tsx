@@ -4,7 +4,9 @@ import { useLocation } from "@solidjs/router";
 import { createEffect, createSignal, For, onCleanup, Show } from "solid-js";
 import type { FriendsView, InvitationView } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
-import { addressOf, findInvitationCode } from "../../../shared/addresses.ts";
+import { addressOf } from "../../../shared/addresses.ts";
+import { findInvitationCode } from "../../../shared/secret-reader.ts";
+import { maxMessageLength } from "../../../shared/secret-search.ts";
 import { runEvery } from "../../base/scoped.ts";
 import { createSettingChanges, Fold, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -210,7 +212,13 @@ export const Accept = () => {
   return (
     <Dialog id="accept" class="invitation" title={texts.invitation}>
       <Show when={findInvitationCode(location.hash) === undefined || hasFailed()}>
-        <TextField label={texts.link} hint={texts.paste} value={pasted()} onInput={setPasted} />
+        <TextField
+          label={texts.link}
+          hint={texts.paste}
+          maxLength={maxMessageLength}
+          value={pasted()}
+          onInput={setPasted}
+        />
       </Show>
       <Show when={code()} keyed>
         {(code) => <Inspected code={code} />}

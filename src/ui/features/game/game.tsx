@@ -14,11 +14,12 @@ import { handIcons, hands } from "../../../worker/protocol.ts";
 import { describeHands, gameResult } from "../../activity/action-results.ts";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
-import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
+import { MailErrorNotice } from "../../components/friend-mail.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, NaraName, Prose } from "../../components/nara-name.tsx";
 import { isFriendAwake } from "../../connection/connection-status.ts";
 import { useFriendName, useSubject } from "../../contacts/friend-names.ts";
+import { markMailRead } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import "./game.css";
@@ -89,7 +90,13 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
   const { client } = usePage();
   const texts = useTexts("games");
   const feedback = createFeedback();
-  markNonLettersRead(() => props.friend);
+  markMailRead(() =>
+    client.view.friends.news
+      .filter(
+        ({ key, type, state }) => key === props.friend.key && type === "move" && state === "unread",
+      )
+      .map(({ key, id }) => ({ friendKey: key, id })),
+  );
   const friendName = useFriendName();
   const name = (): ShownName => friendName(props.friend);
   const state = () => props.friend.game?.state;

@@ -17,6 +17,7 @@ import { jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { ViewName } from "../../../shared/addresses.ts";
 import type { NameResolver } from "../../../shared/display-name.ts";
 import { subjectOf } from "../../contacts/friend-names.ts";
+import type { MailId } from "../../contacts/read-marks.ts";
 import { dayOf } from "../../context/time.ts";
 import { isNotableOwnIdea, type NaraKind } from "../../naras/names.ts";
 import { replyLink } from "../post/journey.ts";
@@ -45,6 +46,8 @@ export interface Story {
    * A pat is a greeting from a visitor of a website that embeds the user's nara.
    */
   readonly isUnread?: boolean;
+  /** The unread mail that the story tells of. Letters are omitted, because they stay sealed. */
+  readonly unreadMail?: readonly MailId[];
   /**
    * True while the story needs an action from the user: opening a letter or making a move in a
    * game.
@@ -101,7 +104,11 @@ export function buildStories(
       isUnread: mail?.isUnread ?? false,
       ...wording,
     };
-    stories.set(story.id, story);
+    const unreadMail = [
+      ...(stories.get(story.id)?.unreadMail ?? []),
+      ...(mail?.isUnread && activity.type !== "letter" ? [mail] : []),
+    ];
+    stories.set(story.id, { ...story, unreadMail });
   }
   return [...stories.values()].sort((a, b) => b.atMs - a.atMs);
 }

@@ -10,13 +10,13 @@ import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
-import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { findFriend } from "../../contacts/friend-names.ts";
+import { type MailId, markMailRead, useIsPageInSight } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { NoticeSlotContext } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { dayMs, dayOf } from "../../context/time.ts";
-import { Link, useViews } from "../../navigation/navigation.tsx";
+import { Link } from "../../navigation/navigation.tsx";
 import { activitiesFromAlbum, useAlbum } from "../post/album-items.ts";
 import { challengerOnCard, writerOnCard } from "../post/letters/unread-letters.tsx";
 import {
@@ -58,7 +58,12 @@ export const Diary = () => {
     if (section === today() - 1) return texts.yesterday;
     return texts.earlierDay(storiesIn(section)[0]?.atMs ?? now());
   };
-  markNewsRead();
+  const isInSight = useIsPageInSight();
+  markMailRead(() => (isInSight() ? unreadMailOf([...sections().values()].flat()) : []));
+  createEffect(() => {
+    const hasNewPats = client.view.activities.some((item) => item.type === "pats" && item.isUnread);
+    if (hasNewPats && isInSight()) void client.request("markPatsRead", []);
+  });
   return (
     <section class="diary" aria-label={texts.title}>
       <For each={[...sections().keys()]}>
@@ -73,26 +78,8 @@ export const Diary = () => {
   );
 };
 
-/**
- * While the diary is visible, marks two kinds of news as read:
- * - news from friends, except letters;
- * - pats, which are greetings from the visitors of a website that embeds the nara.
- */
-function markNewsRead(): void {
-  const { view, request } = usePage().client;
-  const { isSheetOpen } = useViews();
-  const isVisible = createPageVisibility(document);
-  createEffect(() => {
-    if (!isVisible() || isSheetOpen()) return;
-    // `view.friends` may be ahead of the activities, and would mark news before it has been pinned.
-    for (const activity of view.activities) {
-      const { type, mail } = activity;
-      if (type === "pats" && activity.isUnread) void request("markPatsRead", []);
-      if (type !== "letter" && mail?.isUnread)
-        void request("markRead", [mail.friendKey, [mail.id]]);
-    }
-  });
-}
+export const unreadMailOf = (stories: readonly Story[]): readonly MailId[] =>
+  stories.flatMap(({ unreadMail = [] }) => unreadMail);
 
 /** Returns an accessor for the stories of some activities and of the album, the most important first. */
 export const useStories = (

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Gesture } from "../../../app/activity/activity.ts";
-import { type Closeness, groupMissed } from "./missed-news-model.ts";
+import { type Closeness, groupMissed, selectShown } from "./missed-news-model.ts";
 
 /** The actor's name begins with how well the user knows it. */
 const gesture = (actor: `${Closeness}-${number}`, atMs: number, type = "tease"): Gesture => {
@@ -46,5 +46,26 @@ test("a flood of newcomers takes no row, hides no friend, and loses nobody", () 
         expect(rows.length + folded.length).toBe([friends, regulars, newcomers].flat().length);
       },
     ),
+  );
+});
+
+test("a missed gesture is marked as read if, and only if, the card is shown", () => {
+  const kinds = fc.array(fc.record({ isMail: fc.boolean(), isMissed: fc.boolean() }));
+  fc.assert(
+    fc.property(kinds, fc.boolean(), (drawn, isCardShown) => {
+      const unread = drawn.map(({ isMail }, at): Gesture => {
+        const event = gesture(`friend-${at}`, at);
+        return isMail
+          ? { ...event, mail: { friendKey: "key", id: event.id, isUnread: true } }
+          : event;
+      });
+      const missed = unread.filter((_, at) => drawn[at]?.isMissed);
+      const shown = selectShown(unread, new Set(missed.map(({ id }) => id)), isCardShown);
+      const marked = missed.filter(({ mail }) =>
+        mail ? shown.mail.includes(mail) : shown.hasAllEvents,
+      );
+      expect(marked).toEqual(isCardShown ? missed : []);
+    }),
+    { seed: 1 },
   );
 });

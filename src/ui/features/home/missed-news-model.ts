@@ -41,3 +41,23 @@ export function groupMissed(
   const shown = (isFlood ? rowsOf("regular") : others).slice(0, maxOtherRows);
   return { rows: [...rowsOf("friend"), ...shown], folded: others.slice(shown.length) };
 }
+
+/**
+ * Selects what the card may mark as read while Home is in sight. The diary omits missed gestures, so
+ * nothing shows them while another notice has the card's place.
+ *
+ * @returns the mail on the card, and whether there are events and Home shows them all. Events have
+ *   one mark for all that precede a time, so one that is hidden holds back the others.
+ */
+export function selectShown(
+  unread: readonly Gesture[],
+  missedIds: ReadonlySet<string>,
+  isCardShown: boolean,
+) {
+  const isMissed = ({ id }: Gesture): boolean => missedIds.has(id);
+  const events = unread.filter(({ mail }) => mail === undefined);
+  return {
+    mail: isCardShown ? unread.filter(isMissed).flatMap(({ mail }) => mail ?? []) : [],
+    hasAllEvents: events.length > 0 && (isCardShown || !events.some(isMissed)),
+  };
+}

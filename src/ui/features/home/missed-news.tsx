@@ -5,7 +5,7 @@
  * A gesture is missed if it is unread, and dates from before the user's return. It then stays on the
  * card until the user dismisses that or closes the page, even once it has been marked as read.
  */
-import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
+import { type Accessor, createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import {
   type Activity,
   type Gesture,
@@ -21,12 +21,12 @@ import { Feedback } from "../../components/feedback.tsx";
 import { createGestureSender } from "../../components/gestures.ts";
 import { hiddenWords, Prose } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
-import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { findFriend, subjectOf } from "../../contacts/friend-names.ts";
+import { useIsPageInSight } from "../../contacts/read-marks.ts";
 import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
-import { Link, LinkButton, useView } from "../../navigation/navigation.tsx";
-import { type Closeness, groupMissed, type MissedRow } from "./missed-news-model.ts";
+import { Link, LinkButton } from "../../navigation/navigation.tsx";
+import { type Closeness, groupMissed, type MissedRow, selectShown } from "./missed-news-model.ts";
 
 /** Gestures count as read once the user has had them in sight for this long. */
 const readAfterMs = 10_000;
@@ -38,10 +38,10 @@ const listGestures = ({ client: { view }, names }: PageContext): readonly Gestur
     .filter(({ actor }) => names.kindOf(actor) !== "resident");
 
 /**
- * Marks the gestures so far as read. Does nothing until the nara has fetched its events, because the
+ * Marks the gestures so far as read, except mail. Does nothing until the nara has fetched its events, because the
  * mark would also cover those that are still to come.
  */
-function markRead(page: PageContext): void {
+function markEventsRead(page: PageContext): void {
   const { view, request } = page.client;
   const untilMs = Math.max(...listGestures(page).map(({ atMs, mail }) => (mail ? 0 : atMs)));
   // Errors are ignored, because `StorageNotice` reports storage failures.
@@ -49,36 +49,48 @@ function markRead(page: PageContext): void {
     void request("markGesturesRead", [untilMs]);
 }
 
-/** Collects the missed gestures in `missedIds`, and marks gestures as read. Runs on every page. */
+const listUnread = (page: PageContext): readonly Gesture[] =>
+  listGestures(page).filter(
+    ({ mail, atMs }) => mail?.isUnread ?? atMs > page.client.view.gesturesReadUntilMs,
+  );
+
+function markMissedMailRead(page: PageContext): void {
+  for (const { friendKey, id } of selectShown(listUnread(page), page.missedIds[0](), true).mail)
+    void page.client.request("markRead", [friendKey, [id]]);
+}
+
+/** Marks the gestures that Home shows as read: the missed ones on the card, the others in the diary. */
+function markShownGestures(isCardShown: Accessor<boolean>): void {
+  const page = usePage();
+  const [missedIds] = page.missedIds;
+  const isInSight = useIsPageInSight();
+  const shown = createMemo(() =>
+    selectShown(isInSight() ? listUnread(page) : [], missedIds(), isCardShown()),
+  );
+  // The card may appear for a moment before another notice claims its place, so mail waits too.
+  const isReadingMail = createMemo(() => shown().mail.length > 0);
+  createEffect(() => isReadingMail() && runAfter(readAfterMs, () => markMissedMailRead(page)));
+  const isReading = createMemo(() => shown().hasAllEvents && page.client.view.clout?.isCurrent);
+  createEffect(() => isReading() && runAfter(readAfterMs, () => markEventsRead(page)));
+}
+
+/** Collects the missed gestures in `missedIds`. Runs on every page. */
 export function trackMissedNews(): void {
   const page = usePage();
   const { view, nowMs } = page.client;
-  const [missedIds, setMissedIds] = page.missedIds;
-  const shownView = useView();
-  const isVisible = createPageVisibility(document);
+  const [, setMissedIds] = page.missedIds;
   const openedAtMs = createMemo(on(() => view.me.id, nowMs));
-  const unread = createMemo(() =>
-    listGestures(page).filter(
-      ({ mail, atMs }) => mail?.isUnread ?? atMs > view.gesturesReadUntilMs,
-    ),
-  );
   /** A gesture is collected once, so that it stays dismissed even if the mark cannot be stored. */
   const collected = new Set<string>();
   createEffect(() => {
     const returnedAtMs = Math.max(openedAtMs(), page.absence[0]()?.returnedAtMs ?? 0);
-    const added = unread()
+    const added = listUnread(page)
       .filter(({ id, atMs }) => atMs < returnedAtMs && !collected.has(id))
       // Wait until the nara has fetched all its events, or the rows would move under the user's finger.
       .filter(({ mail }) => mail !== undefined || view.clout?.isCurrent);
     for (const { id } of added) collected.add(id);
     if (added.length > 0) setMissedIds((ids) => new Set([...ids, ...added.map(({ id }) => id)]));
   });
-  const isReading = createMemo(() => {
-    const events = unread().filter(({ mail }) => mail === undefined);
-    const isInSight = shownView().name === "home" || !events.some(({ id }) => missedIds().has(id));
-    return isVisible() && isInSight && events.length > 0 && view.clout?.isCurrent;
-  });
-  createEffect(() => isReading() && runAfter(readAfterMs, () => markRead(page)));
 }
 
 /** Returns how well the user knows the actor of an activity. */
@@ -100,9 +112,11 @@ export const MissedNews = () => {
   );
   const senderCount = (): number => groups().rows.length + groups().folded.length;
   const isShown = useNoticeSlot("news", () => senderCount() > 0);
+  markShownGestures(isShown);
   const [isUnfolded, setUnfolded] = createSignal(false);
   const dismiss = (): void => {
-    markRead(page);
+    markEventsRead(page);
+    markMissedMailRead(page);
     setMissedIds(new Set<string>());
     document.querySelector("main")?.focus({ preventScroll: true });
   };
@@ -165,7 +179,8 @@ const Row = (props: { readonly row: MissedRow }) => {
   };
   const answer = async (): Promise<void> => {
     if (isAnswered()) return;
-    markRead(page);
+    markEventsRead(page);
+    markMissedMailRead(page);
     const { id, actor } = lead();
     if (await reply(answerType(), actor, friend())) setAnsweredIds((ids) => new Set([...ids, id]));
   };

@@ -6,7 +6,7 @@ import type { ShownName } from "../../../shared/display-name.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
 import { Confirmation } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
-import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
+import { MailErrorNotice } from "../../components/friend-mail.tsx";
 import { createGestureSender, type GestureType } from "../../components/gestures.ts";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import type { ShownResult } from "../../connection/nara-client.ts";
@@ -88,7 +88,6 @@ export const FriendActions = (props: FriendActionsProps) => {
   const { turnNotes } = useTexts("games");
   const { feedback, toFriend } = createGestureSender();
   const shownName = (): ShownName => friendName(props.friend);
-  markNonLettersRead(() => props.friend);
 
   const greet = async (type: GestureType): Promise<void> => {
     if ((await toFriend(type, props.friend)) !== undefined) props.onGreeted();

@@ -7,12 +7,13 @@ import { formatPoints } from "../../../locales/formats.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import { describeAura, Swatch } from "../../components/aura.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { markMailRead } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { buildLadder } from "../../naras/clout-ladder.ts";
 import { Link } from "../../navigation/navigation.tsx";
-import { Stories, useStories } from "../home/diary.tsx";
+import { Stories, unreadMailOf, useStories } from "../home/diary.tsx";
 import { latestFirst } from "../home/diary-sections.ts";
 import { useAlbum } from "../post/album-items.ts";
 import type { ProfileSubject } from "./profile-subject.ts";
@@ -98,10 +99,14 @@ export const Lately = (props: {
     const older = props.teases?.filter(({ id }) => !recent.some((item) => item.id === id));
     return [...(older ?? []), ...recent];
   });
-  const related = () => stories().filter(({ naras }) => naras.slice(0, 2).includes(props.name));
+  const shown = () =>
+    stories()
+      .filter(({ naras }) => naras.slice(0, 2).includes(props.name))
+      .slice(0, 4);
+  markMailRead(() => unreadMailOf(shown()));
   return (
     <Section title={lately}>
-      <Stories stories={latestFirst(related().slice(0, 4))} label={lately} onPageOf={props.name} />
+      <Stories stories={latestFirst(shown())} label={lately} onPageOf={props.name} />
     </Section>
   );
 };

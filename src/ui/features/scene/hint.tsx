@@ -4,13 +4,14 @@
  */
 import { createEffect, createMemo, createSignal, Show } from "solid-js";
 import { listen, runAfter } from "../../base/scoped.ts";
+import { useIsPageInSight } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { hasUserActed, useNoticeSlot } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { drawGarden, gardenOf } from "./garden.ts";
 
 const introductionDurationMs = 40_000;
-/** After this time, the introduction counts as read, and is not shown on later visits. */
+/** After this time in sight, the introduction counts as read, and is not shown on later visits. */
 const readAfterMs = 10_000;
 const explanationDurationMs = 8000;
 
@@ -28,8 +29,12 @@ export const Hint = (props: HintProps) => {
 
   const [isIntroductionOver, setIntroductionOver] = createSignal(false);
   const introduces = (): boolean => props.isNew && !isIntroductionOver();
-  runAfter(readAfterMs, () => flags.set("introduced", true));
-  runAfter(introductionDurationMs, () => setIntroductionOver(true));
+  const isInSight = useIsPageInSight();
+  createEffect(() => {
+    if (!isInSight()) return;
+    runAfter(readAfterMs, () => flags.set("introduced", true));
+    runAfter(introductionDurationMs, () => setIntroductionOver(true));
+  });
   // The name prompt is rendered later than the scene, so its turn is not known yet at first.
   const suggestsPat = useNoticeSlot("pat", () => introduces() && flags.has("name-asked"));
 

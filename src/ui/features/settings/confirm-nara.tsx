@@ -7,6 +7,7 @@
  */
 
 import { onMount, Show } from "solid-js";
+import type { CommandResults } from "../../../worker/protocol.ts";
 import { saveBackup } from "../../components/backups.ts";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -22,6 +23,8 @@ import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 export interface SignInCandidate extends UnwrappedNara {
   /** The user data of a backup file. */
   readonly userData?: string | undefined;
+  /** How many records of a backup file cannot be restored. */
+  readonly damage?: CommandResults["readBackup"]["damage"];
 }
 
 interface ConfirmNaraProps {
@@ -83,6 +86,14 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
       <p role="status">
         {nara.same ? texts.same : prompt.caution} {nara.bondValid || backup.brokenBond}
       </p>
+      <Show when={nara.damage}>
+        {(damage) => (
+          <p class="notice" role="alert">
+            {backup.damage(damage())}{" "}
+            {userData === undefined ? backup.soulIsIntact : backup.restIsIntact}
+          </p>
+        )}
+      </Show>
       <Show when={replaces ? names.shownName(replaces) : undefined}>
         {(currentName) => (
           <p class="notice">

@@ -34,7 +34,7 @@ import { formatMinute, parseMinute } from "./settings-input.ts";
 import { SignIn } from "./sign-in.tsx";
 import { DeleteNara, SignOut } from "./sign-out.tsx";
 import { StartOver } from "./start-over.tsx";
-import { StorageNotice } from "./storage-notice.tsx";
+import { StorageNotice, UnreadableRecordsNotice } from "./storage-notice.tsx";
 import "../moderation/moderation.css";
 import { storeLanguage } from "../../browser/page-language.ts";
 
@@ -54,6 +54,7 @@ export const Settings = () => {
   return (
     <Dialog id="settings" class="settings" title={texts.title}>
       <StorageNotice />
+      <UnreadableRecordsNotice />
       <ReplacedNaras list={replaced} onRestored={() => open("home")} />
       <Show when={mainOrigin()}>{(origin) => <MainDomain origin={origin()} />}</Show>
       <Nickname />
@@ -287,14 +288,14 @@ const ThisDevice = () => {
 /** The toggle for push notifications, or the reason why they are unavailable. */
 const NotificationSwitch = (props: { readonly feedback: CommandFeedback }) => {
   const texts = useTexts("notifications");
-  const { isOn, isOverQuota, obstacle, turnOn, turnOff } = useNotifications();
+  const { isOn, meaning, obstacle, turnOn, turnOff } = useNotifications();
   return (
     <Show
       when={!isOn() && obstacle()}
       fallback={
         <Toggle
           label={texts.label}
-          meaning={isOverQuota() ? texts.overQuota : texts.meaning}
+          meaning={meaning()}
           isOn={isOn()}
           onChange={(on) => props.feedback.waitFor(on ? turnOn() : turnOff())}
         />

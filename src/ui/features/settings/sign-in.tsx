@@ -6,9 +6,8 @@
 
 import { createResource, createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
 import { listen } from "../../base/scoped.ts";
-import { isIosApp } from "../../browser/installer.ts";
-import { type BackupFile, maxSoulFileBytes, readSoulFile } from "../../components/backups.ts";
-import { Fold, TextField } from "../../components/controls.tsx";
+import { isInstalledWebKitApp } from "../../browser/installer.ts";
+import { Fold } from "../../components/controls.tsx";
 import {
   type CommandFeedback,
   createFeedback,
@@ -23,15 +22,15 @@ import { useViews } from "../../navigation/navigation.tsx";
 import { hasSecretInAddress, isKeepAddress } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
 import {
+  findSignInSecret,
   newLinkCode,
-  parseLinkCode,
-  parseRecoveryKey,
   receiveSoul,
   recoverSoul,
   takeSecretFromAddress,
   type UnwrappedNara,
 } from "../devices/link-code.ts";
 import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
+import { BackupForm } from "./backup-form.tsx";
 import { ConfirmNara, type SignInCandidate } from "./confirm-nara.tsx";
 
 interface SignInProps {
@@ -69,15 +68,18 @@ export const SignIn = (props: SignInProps) => {
   };
   /**
    * Fetches the nara that a secret unlocks.
-   * @param secret a recovery key or a link code, possibly as the fragment of a link
+   * @param text a recovery key or a link code, possibly as the fragment of a link
    */
-  const findBySecret = async (secret: string): Promise<ShownResult<UnwrappedNara>> => {
-    const [key, code] = [parseRecoveryKey(secret), parseLinkCode(secret)];
-    if (key !== undefined) return recoverSoul(page, key);
-    if (code === undefined) return { ok: false, error: errors.badLink };
+  const findBySecret = async (text: string): Promise<ShownResult<UnwrappedNara>> => {
+    const secret = findSignInSecret(text);
+    if (secret === undefined) return { ok: false, error: errors.badLink };
+    if (secret.type === "recovery-key") return recoverSoul(page, secret.value);
     const error = isAdoptingGuest ? adoption.nothingThere : errors.unknownCode;
     return (
-      (await receiveSoul(page, code, AbortSignal.timeout(codeTimeoutMs))) ?? { ok: false, error }
+      (await receiveSoul(page, secret.value, AbortSignal.timeout(codeTimeoutMs))) ?? {
+        ok: false,
+        error,
+      }
     );
   };
   const redeemAddress = (): void => {
@@ -91,7 +93,8 @@ export const SignIn = (props: SignInProps) => {
   const readAddress = (): void => {
     if (!hasSecretInAddress()) {
       if (isAdoptingGuest) feedback.show(adoption.nothingThere);
-    } else if (isAdoptingGuest || parseLinkCode(location.hash) === undefined) redeemAddress();
+    } else if (isAdoptingGuest || findSignInSecret(location.hash)?.type !== "link-code")
+      redeemAddress();
     else setAwaitingTap(true);
   };
   onMount(readAddress);
@@ -145,7 +148,7 @@ export const SignIn = (props: SignInProps) => {
   };
   const Methods = () => (
     <Show when={!page.client.lacks("linking")} fallback={<BackupForm onFound={setFound} />}>
-      <p>{isIosApp(window) ? texts.stillInSafari : texts.openThere}</p>
+      <p>{isInstalledWebKitApp(window) ? texts.stillInSafari : texts.openThere}</p>
       <EnterOrShowCode initial="enter" enter={<EnterCode />} show={<ShowCode />} />
       <Show when={hasPasskeySupport() && !page.client.lacks("sync")}>
         <Passkey />
@@ -193,51 +196,6 @@ export const SignIn = (props: SignInProps) => {
         />
       )}
     </Show>
-  );
-};
-
-/** Reads a backup file or its pasted contents, which may be a soul alone. */
-const BackupForm = (props: { readonly onFound: (nara: SignInCandidate) => void }) => {
-  const texts = useTexts("backup");
-  const [pasted, setPasted] = createSignal("");
-  const [name, setName] = createSignal("");
-  const feedback = createFeedback();
-  const inspect = async (backup: BackupFile): Promise<void> => {
-    if (backup.soul === "") return feedback.show(texts.nothingChosen);
-    const found = await feedback.request("inspectSoul", [
-      { ...backup, name: name() || backup.name },
-    ]);
-    if (found.ok) props.onFound({ ...found.value, userData: backup.userData });
-  };
-  const readFile = async (file: File | undefined): Promise<void> => {
-    if (file === undefined) return;
-    if (file.size > maxSoulFileBytes) return feedback.show(texts.tooLarge);
-    await inspect(readSoulFile(file.name, await file.text()));
-  };
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault();
-    void inspect(readSoulFile("", pasted()));
-  };
-  return (
-    <form onSubmit={submit}>
-      <label for="soul-file">{texts.file}</label>
-      <input
-        id="soul-file"
-        type="file"
-        accept=".txt,text/plain"
-        onChange={({ currentTarget }) => void readFile(currentTarget.files?.[0])}
-      />
-      <TextField
-        label={texts.pasted}
-        value={pasted()}
-        maxLength={maxSoulFileBytes}
-        onInput={setPasted}
-      />
-      <TextField label={texts.name} hint={texts.nameHint} value={name()} onInput={setName}>
-        <button type="submit">{texts.check}</button>
-      </TextField>
-      <Feedback feedback={feedback} />
-    </form>
   );
 };
 

@@ -44,3 +44,32 @@ export const StorageNotice = () => {
     </Show>
   );
 };
+
+const acknowledgedKey = "unreadable-records-seen";
+
+/** Says how many stored records cannot be read. Once closed, it returns only for further records. */
+export const UnreadableRecordsNotice = () => {
+  const { client, pageStorage } = usePage();
+  const texts = useTexts("storage");
+  const { close } = useTexts("common");
+  const [acknowledged, setAcknowledged] = createSignal(pageStorage.read(acknowledgedKey) ?? "");
+  /** A line for each record. Two records can have the same name, so each is numbered. */
+  const findings = (): string[] =>
+    client.view.unreadableRecords.map((name, index, names) =>
+      JSON.stringify([client.view.me.id, name, index - names.indexOf(name)]),
+    );
+  const unseen = (): string[] => findings().filter((line) => !acknowledged().includes(line));
+  const dismiss = (): void =>
+    void pageStorage.write(
+      acknowledgedKey,
+      setAcknowledged([acknowledged(), ...unseen()].join("\n")),
+    );
+  return (
+    <Show when={unseen().length > 0}>
+      <div class="notice" role="alert">
+        <span>{texts.unreadableRecords(client.view.unreadableRecords.length)}</span>{" "}
+        <LinkButton onClick={dismiss}>{close}</LinkButton>
+      </div>
+    </Show>
+  );
+};

@@ -32,6 +32,7 @@ export async function startFirefox(motion: MotionPreference = "no-preference"): 
       profile,
     ],
     /WebDriver BiDi listening on (ws:\S+)/,
+    { env: environmentWithHome(profile) },
   );
   const { send, disconnect } = await connect(`${program.readyMatch[1]}/session`);
   await send("session.new", { capabilities: {} });
@@ -87,6 +88,17 @@ export async function startFirefox(motion: MotionPreference = "no-preference"): 
       rmSync(profile, { recursive: true, force: true });
     },
   };
+}
+
+/**
+ * Firefox refuses to run as root if the home or another path of the session belongs to somebody
+ * else, as in a container job or under sudo.
+ */
+function environmentWithHome(home: string): NodeJS.ProcessEnv {
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !/^(XDG_|XAUTHORITY)/.test(name),
+  );
+  return { ...Object.fromEntries(inherited), HOME: home };
 }
 
 /**

@@ -153,7 +153,8 @@ const Letter = (props: LetterProps) => {
       <Show when={!props.letter.isMine}>
         <FlagLink nara={props.friend} item={{ letter: props.letter.id }} />
       </Show>
-      <Show when={props.showsStatus}>
+      {/* Without its error, a letter above a delivered one would appear to be delivered too. */}
+      <Show when={props.showsStatus || isDeliveryError(props.letter.state)}>
         <p class="quiet-line" classList={{ error: isDeliveryError(props.letter.state) }}>
           {status()}
         </p>

@@ -10,7 +10,8 @@ test.each([
   ["sent", "open", /^Sent.*when Ana's back/],
   ["delivered", "unreachable", /^Delivered$/],
   ["full", "open", /Ana's mailbox is full/],
-  ["rejected", "open", /Ana isn't accepting your letters/],
+  ["rejected", "open", /Not delivered: Ana wasn't accepting your letters/],
+  ["unconfirmed", "open", /not confirmed.*may still arrive/],
 ] as const)(
   "describes a letter that is %s while the mailbox is %s",
   (state, mailboxState, text) => {

@@ -22,7 +22,7 @@ export function describeDelivery(
 }
 
 export const isDeliveryError = (state: MailState | undefined) =>
-  state === "full" || state === "rejected" || state === "erased";
+  state === "full" || state === "rejected" || state === "unconfirmed" || state === "erased";
 
 export interface TextRun {
   readonly text: string;

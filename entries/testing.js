@@ -1,0 +1,3 @@
+import "#build";
+
+export * from "../dist/server/testing.js";
