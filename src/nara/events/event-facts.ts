@@ -50,10 +50,18 @@ export type EventFacts = Participants &
         readonly target: string;
         /** Selects the joke. The sender can choose any text. */
         readonly reason: string;
+        /** A stranger's own text, to be shown only after a tap. `reason` is then `"random"`. */
+        readonly foldedReason?: string;
         /** False if the actor's user asked for the tease. */
         readonly isOwnIdea: boolean;
       }
-    | { readonly type: "gossip"; readonly target: string; readonly reason: string }
+    | {
+        readonly type: "gossip";
+        readonly target: string;
+        readonly reason: string;
+        /** A stranger's own text, to be shown only after a tap. `reason` is then empty. */
+        readonly foldedReason?: string;
+      }
     | { readonly type: "wave" | "note-kept"; readonly target: string }
     | { readonly type: "stamp"; readonly target: string; readonly stamp: string }
     | {

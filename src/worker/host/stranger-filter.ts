@@ -138,6 +138,7 @@ const factFields = {
   target: "name",
   observer: "name",
   reason: "other",
+  foldedReason: "other",
   stamp: "other",
   via: "other",
   serviceKind: "other",
