@@ -10,6 +10,7 @@ import { dreamsService } from "./dreams/dreams.ts";
 import { presentsService } from "./dreams/presents.ts";
 import { friendsService } from "./friends/friends.ts";
 import { memoryService } from "./memory/memory.ts";
+import { naraCacheService } from "./nara-cache.ts";
 import { notificationsService } from "./notifications.ts";
 import { oneDeviceService } from "./one-device.ts";
 import { ownCloutService } from "./own-clout/own-clout.ts";
@@ -28,6 +29,7 @@ import { unreadableRecordsService } from "./user-data/unreadable-records.ts";
 /** Services start in this order, and stop in reverse order. */
 export const appServices = [
   oneDeviceService,
+  naraCacheService,
   appearancesService,
   ownCloutService,
   connectivityService,
