@@ -83,9 +83,10 @@ export interface FriendView extends NaraCard {
   /**
    * The state of the friendship. `invited`: this nara has accepted an invitation, and the inviter
    * has not responded yet. `rejected`: the friend's mailbox has refused this nara's latest message,
-   * and the friend has sent none since.
+   * and the friend has sent none since. `deleted`: the friend's nara has been deleted from the
+   * server. The conversation stays, but nothing more can be sent.
    */
-  readonly standing: "friend" | "invited" | "rejected";
+  readonly standing: "friend" | "invited" | "rejected" | "deleted";
   /**
    * The presence of a friend in another village. Null for a friend in this village, or while
    * unknown.
