@@ -40,7 +40,7 @@ const layers = {
     "services",
     "web-api",
   ],
-  "src/app/": ["base", "activity", "user-data", "services", "view", "device"],
+  "src/app/": ["base", "gate", "activity", "user-data", "services", "view", "device"],
   "src/lab/": ["contract", "experiments", "faults", "run"],
   "src/relay/": ["base", "admission", "plaza", "mesh", "web", "options", "process"],
   "src/server/": [

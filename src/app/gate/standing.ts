@@ -1,0 +1,64 @@
+/**
+ * The rule for what a user may see of another nara (promise 12 of the threat model).
+ *
+ * | standing | has a place | nickname | free text |
+ * |---|---|---|---|
+ * | `own`, `friend`, `resident` | yes | shown | shown |
+ * | `stranger`, under the policy `shown` | yes | shown | shown |
+ * | `stranger`, under the policy `folded` | yes | shown | folded: shown after a tap |
+ * | `stranger`, under the policy `hidden` | only with a generated name | removed | removed |
+ * | `blocked`, `deleted` | no | removed | removed |
+ *
+ * A nara with a place may be listed and named. Its free text is whatever else it can choose, such as
+ * a postcard or the reason of a tease.
+ *
+ * Invariants:
+ * 1. A nara has exactly one standing: the first in `standingOf` that applies.
+ * 2. What may be shown depends only on that standing, the policy and the form of the name.
+ * 3. The user's block and the operator's have the same effect.
+ */
+
+/**
+ * How the server has its users see strangers, meaning naras that are neither friends nor residents
+ * (`--strangers`, docs/how-to/hosting.md).
+ */
+export const strangerPolicies = ["shown", "folded", "hidden"] as const;
+export type StrangerPolicy = (typeof strangerPolicies)[number];
+
+export const defaultStrangerPolicy: StrangerPolicy = "folded";
+
+export type Standing = "own" | "blocked" | "deleted" | "friend" | "resident" | "stranger";
+
+/** What determines a standing. An absent member is false. */
+export interface Ties {
+  readonly isOwn?: boolean;
+  readonly isBlockedByUser?: boolean;
+  /** What the server has said about the nara. */
+  readonly withdrawal?: "deleted" | "blocked" | undefined;
+  readonly isFriend?: boolean;
+  readonly isResident?: boolean;
+}
+
+export function standingOf(ties: Ties): Standing {
+  if (ties.isOwn) return "own";
+  if (ties.isBlockedByUser) return "blocked";
+  if (ties.withdrawal !== undefined) return ties.withdrawal;
+  if (ties.isFriend) return "friend";
+  return ties.isResident ? "resident" : "stranger";
+}
+
+export interface Visibility {
+  /** `if-generated`: only a name from the fixed word lists is safe to show. */
+  readonly place: "yes" | "if-generated" | "no";
+  readonly showsNickname: boolean;
+  readonly text: "shown" | "folded" | "removed";
+}
+
+export function visibilityOf(standing: Standing, policy: StrangerPolicy): Visibility {
+  if (standing === "blocked" || standing === "deleted")
+    return { place: "no", showsNickname: false, text: "removed" };
+  const applied = standing === "stranger" ? policy : "shown";
+  return applied === "hidden"
+    ? { place: "if-generated", showsNickname: false, text: "removed" }
+    : { place: "yes", showsNickname: true, text: applied };
+}
