@@ -42,7 +42,7 @@ export const appearancesService = builtInService({
       const response = await nara.mesh.client.fetchAppearances(resident, names);
       if (!response.ok) return false;
       for (const name of names) queue.delete(name);
-      for (const found of response.value) presence.restoreAppearance(found);
+      for (const found of response.value) nara.directory.offerAppearance(found, "server");
       return true;
     };
 

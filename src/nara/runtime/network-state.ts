@@ -19,6 +19,7 @@ import { createPeerRegistry, type PeerRegistry } from "../mesh/peers.ts";
 import { canReach, type Neighbour } from "../neighbours/neighbour.ts";
 import type { CloutGiver } from "../projections/clout.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
+import { createDirectory, type Directory } from "../trust/directory.ts";
 import { createIgnoredEvents, type IgnoredEvents } from "../trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
@@ -56,6 +57,7 @@ const silenceTimeoutMs = {
 
 /** Everything that a nara knows about the network. It is held only in memory. */
 export interface NetworkState {
+  readonly directory: Directory;
   readonly keyring: Keyring;
   readonly peers: PeerRegistry;
   readonly neighbourStore: NeighbourStore;
@@ -173,6 +175,7 @@ export function createNetworkState(
   };
 
   return {
+    directory: createDirectory(keyring, log),
     keyring,
     peers,
     neighbourStore,

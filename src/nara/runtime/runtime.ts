@@ -47,6 +47,7 @@ export interface RuntimeDeps {
 /** The parts of the network state that a host may read. */
 type ExposedNetworkState = Pick<
   NetworkState,
+  | "directory"
   | "keyring"
   | "neighbourStore"
   | "trust"
@@ -183,6 +184,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   /** The members that are exposed both to the services and to the caller of `createRuntime`. */
   const state = {
     me,
+    directory: networkState.directory,
     keyring,
     neighbourStore,
     trust: networkState.trust,

@@ -259,6 +259,7 @@ type SharedNetworkState = Pick<
   | "ledger"
   | "serviceKinds"
   | "projections"
+  | "directory"
   | "keyring"
   | "trust"
   | "lives"

@@ -105,7 +105,7 @@ export interface Keyring {
   /**
    * Calls a listener when a key is unpinned. If a key is replaced, this precedes `onKeyPinned`.
    */
-  onKeyForgotten(listener: (name: string) => void): Cancel;
+  onKeyForgotten(listener: (name: string, publicKey: string) => void): Cancel;
   /**
    * Returns whether a signature with the pinned key has covered the name. If not, the pin is
    * provisional.
@@ -182,11 +182,11 @@ export function createKeyring(
   const conflictListeners = createListeners<KeyConflict>(log);
   const pinListeners = createListeners<NewPin>(log);
   const proofListeners = createListeners<IdOwner>(log);
-  const forgetListeners = createListeners<string>(log);
+  const forgetListeners = createListeners<IdOwner>(log);
 
-  const onForgotten = (name: string, { id }: PinnedKey): void => {
+  const onForgotten = (name: string, { id, publicKey }: PinnedKey): void => {
     if (id !== undefined) nameOfId.delete(id);
-    forgetListeners.notify(name);
+    forgetListeners.notify({ name, publicKey });
   };
   const byName = createTieredStore<PinnedKey>({
     max: maxPins,
@@ -335,7 +335,8 @@ export function createKeyring(
     onConflict: conflictListeners.add,
     onKeyPinned: pinListeners.add,
     onNameProven: proofListeners.add,
-    onKeyForgotten: forgetListeners.add,
+    onKeyForgotten: (listener) =>
+      forgetListeners.add(({ name, publicKey }) => listener(name, publicKey)),
     isProven: (name) => byName.get(name)?.isNameProven === true,
     conflictsOf: (name) => byName.get(name)?.conflicts ?? 0,
     forget,

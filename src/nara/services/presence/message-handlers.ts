@@ -12,6 +12,7 @@ import { BoundedMap } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
+import type { KnownAppearance } from "../../base/ports.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
@@ -54,7 +55,7 @@ export function handleMessages(
   announcer: Announcer,
   onGreeted: (name: string) => void,
 ): void {
-  const { me, clock, keyring, ledger, lives } = nara;
+  const { me, clock, directory, keyring, ledger, lives } = nara;
   const { peers } = nara.mesh;
   const replayDetector = createReplayDetector();
   const startTimeVotes = createStartTimeVotes();
@@ -83,6 +84,13 @@ export function handleMessages(
         ...(plazaAddress !== undefined && { plazaAddress }),
       };
     });
+
+  /** Tells the directory how a nara describes itself. */
+  const offerStatus = (name: string, stated: Partial<KnownAppearance>): void => {
+    const publicKey = keyring.keyOf(name);
+    if (publicKey !== undefined)
+      directory.offerAppearance({ ...stated, name, publicKey }, "status");
+  };
 
   const withCheckedTrend = (status: NaraStatus): NaraStatus => {
     const checked = withoutBadTrend(status);
@@ -151,7 +159,14 @@ export function handleMessages(
       lives.recordContact(from, nowMs());
     own.addBuzz(buzzOf.howdy);
     const known = neighbourhood.get(from);
-    if (known === undefined || !hasSentStatus(known))
+    if (known === undefined || !hasSentStatus(known)) {
+      const { id, aura, personality, flair } = payload.me;
+      offerStatus(from, {
+        personality,
+        ...(id && !known?.status.id && { id }),
+        ...(aura.primary && { aura }),
+        ...(flair && { flair }),
+      });
       updateStatus(from, payload.me.meshIp, ({ status }) =>
         statusAfterHowdy(
           status,
@@ -159,6 +174,7 @@ export function handleMessages(
           latestHeyThere(from)?.payload.MeshIP,
         ),
       );
+    }
     peers.addHint(from, payload.me.meshIp);
     if (to === me.name) onHowdyToMe(payload);
     return undefined;
@@ -190,14 +206,12 @@ export function handleMessages(
       return;
     }
     // A newspaper's signature covers the whole Status, so it replaces whatever a howdy has claimed,
-    // and is the only message that may set the nickname. Only the flair is carried over, because
+    // and is the only message that may set the nickname. An empty flair states nothing, because
     // a Go nara's first newspaper after a start has none.
-    updateStatus(from, status.meshIp, ({ status: { publicKey, flair } }) => ({
-      ...mergeStatus(
-        { ...zeroStatus, observations: null, publicKey, flair },
-        withCheckedTrend(status),
-      ),
-      nickname: status.nickname,
+    const { id, aura, personality, flair, nickname } = status;
+    offerStatus(from, { id, aura, personality, nickname, ...(flair && { flair }) });
+    updateStatus(from, status.meshIp, ({ status: { publicKey } }) => ({
+      ...mergeStatus({ ...zeroStatus, observations: null, publicKey }, withCheckedTrend(status)),
       transportMode: actualTransportMode(status),
     }));
     // Prefer the address from the hey_there, which a nara sends whenever its address changes. A

@@ -1,8 +1,8 @@
 /**
  * Maintains the neighbour records. A record combines a nara's life (online state, start time and
- * restarts, from life/lives.ts) with the Status that the nara has published. Every tracked nara is
- * a neighbour for as long as its events are retained. The number of lives is bounded, so the
- * records need no limit of their own.
+ * restarts, from life/lives.ts) with the Status that the nara has published, and with its appearance
+ * from the directory. Every tracked nara is a neighbour for as long as its events are retained. The
+ * number of lives is bounded, so the records need no limit of their own.
  */
 
 import { createListeners } from "../../base/listeners.ts";
@@ -10,7 +10,7 @@ import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel, KnownAppearance } from "../../base/ports.ts";
 import { isForgettable, maxLives } from "../../life/lives.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
-import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
@@ -45,11 +45,6 @@ export interface Neighbourhood {
    * is online.
    */
   noteRoundTrip(name: string, lastMs: number): void;
-  /**
-   * Completes the record of a neighbour whose Status has not arrived. Has no effect if the name has
-   * another key.
-   */
-  restoreAppearance(appearance: KnownAppearance): void;
   /** Exempts the naras that match `rule` from `forgetLongAbsent`. */
   retain(rule: (name: string) => boolean): void;
   /** Deletes the keys and events of naras whose retention period has expired, but no service event. */
@@ -67,6 +62,7 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
   const {
     me,
     clock,
+    directory,
     keyring,
     ledger,
     offlineTracker,
@@ -95,7 +91,8 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
   const update = (name: string, patch?: NeighbourPatch): void => {
     const [before, known] = [neighbours.get(name), current(name)];
     if (before === undefined && known === undefined) return;
-    const after = known && { ...known, ...patch?.(known) };
+    const after =
+      known && withAppearance({ ...known, ...patch?.(known) }, directory.appearanceOf(name));
     neighbours.set(name, after);
     if (after === undefined) {
       forgotten.notify(name);
@@ -110,6 +107,11 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
   const refresh = (): void => {
     for (const name of lives.drainChanged()) update(name);
   };
+
+  // The handler of a Status updates the record itself, together with the Status's other fields.
+  directory.onAppearanceChange(({ name, source }) => {
+    if (source !== "status" && neighbours.get(name) !== undefined) update(name);
+  });
 
   return {
     get: neighbours.get,
@@ -134,13 +136,6 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
         },
       }));
     },
-    restoreAppearance({ name, publicKey, id, ...shown }) {
-      update(name, (known) =>
-        known.status.publicKey !== publicKey || hasSentStatus(known)
-          ? {}
-          : { status: { ...known.status, ...shown, id: known.status.id || id } },
-      );
-    },
     retain(rule) {
       retentionRules.push(rule);
     },
@@ -160,4 +155,15 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
     onSighting: sightings.add,
     onForgotten: forgotten.add,
   };
+}
+
+/** Returns a record that shows an appearance. Views compare by identity, so it copies only on a change. */
+function withAppearance(neighbour: Neighbour, appearance: KnownAppearance | undefined): Neighbour {
+  if (appearance === undefined) return neighbour;
+  const { aura, personality, flair, nickname } = appearance;
+  const shown = { id: appearance.id || neighbour.status.id, aura, personality, flair, nickname };
+  const fields = Object.keys(shown) as (keyof typeof shown)[];
+  return fields.every((field) => shown[field] === neighbour.status[field])
+    ? neighbour
+    : { ...neighbour, status: { ...neighbour.status, ...shown } };
 }

@@ -162,7 +162,6 @@ export const presenceService = builtInService({
        */
       onUnresponsive: unresponsive.add,
       contributeToStatus: own.contributeToStatus,
-      restoreAppearance: neighbourhood.restoreAppearance,
       retain: neighbourhood.retain,
       /**
        * Records a nara's own message over the mesh as liveness evidence.
