@@ -83,13 +83,17 @@ export const jokesByKey = ({
     ),
   ]);
 
-/** Returns the joke of a tease, or its bare reason if there is no joke for it. */
+/**
+ * Returns the joke of a tease, or its bare reason if there is no joke for it. The result is empty if
+ * the reason is folded, because the actor has said something else than a joke of ours.
+ */
 export function jokeOf(
   { quips, plain: withoutTopic, about = {} }: Jokes,
   tease: JokeSource,
   shownName: NameResolver,
 ): Phrase {
-  const { reason, target } = tease;
+  const { reason, foldedReason, target } = tease;
+  if (foldedReason !== undefined) return plain("");
   if (!hasQuips(reason)) return plain((Object.hasOwn(about, reason) && about[reason]) || reason);
   const jokes = reason === "random" ? withoutTopic : quips[reason];
   return withName(jokes[jokeIndexOf(tease)] ?? "", shownName(target));

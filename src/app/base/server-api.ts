@@ -265,6 +265,8 @@ export const apiMethods = {
           signed: v.optional(signedMailSchema),
         }),
         v.object({ type: v.literal("postcard"), signedCard: v.string() }),
+        /** A social event in its wire format. The reported text is its reason. */
+        v.object({ type: v.literal("event"), signedEvent: v.string() }),
         v.object({ type: v.literal("profile"), nickname: v.string() }),
       ]),
       comment: text(2000),

@@ -1,11 +1,13 @@
 /**
- * Sends abuse reports to the operator of the nara's server. A report is about a letter, a postcard
- * or a profile. Letters and postcards include their author's signature, which the server verifies.
+ * Sends abuse reports to the operator of the nara's server. A report is about a letter, a postcard,
+ * the text of an event, or a profile. All but profiles include their author's signature, which the
+ * server verifies.
  */
 
 import * as v from "valibot";
 import { err, ok } from "../../nara/base/result.ts";
-import { type PublicContext, service } from "../../nara/runtime/service.ts";
+import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
+import { builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { tokenSchema } from "../base/schemas.ts";
@@ -22,11 +24,13 @@ const selectionSchema = v.variant("type", [
   v.object({ type: v.literal("letter"), id: tokenSchema }),
   /** `signedCard` is the postcard's JSON, including its signature. */
   v.object({ type: v.literal("postcard"), signedCard: v.string() }),
+  /** A tease or gossip, whose reason can be any text. */
+  v.object({ type: v.literal("event"), id: v.string() }),
   v.object({ type: v.literal("profile") }),
 ]);
 export type AbuseReportSelection = v.InferOutput<typeof selectionSchema>;
 
-export const abuseReportsService = service({
+export const abuseReportsService = builtInService({
   name: "abuse-reports",
   needs: { userData: userDataService, ports: appPorts },
   setup(nara, { userData, ports }) {
@@ -55,16 +59,20 @@ export const abuseReportsService = service({
 });
 
 /**
- * Returns the content to attach to the report, or undefined if the selected letter does not exist
- * or was written by the user. `key` is the public key of the reported nara.
+ * Returns the content to attach to the report, or undefined if the selected item does not exist or
+ * is a letter by the user. `key` is the public key of the reported nara.
  */
 function findItem(
-  nara: PublicContext,
+  nara: Pick<ServiceContext, "ignoredEvents" | "ledger" | "neighbours">,
   userData: UserData,
   key: string,
   selection: AbuseReportSelection,
 ): AbuseReportParams["item"] | undefined {
   if (selection.type === "postcard") return selection;
+  if (selection.type === "event") {
+    const event = nara.ledger.get(selection.id) ?? nara.ignoredEvents.get(selection.id);
+    return event && { type: "event", signedEvent: encodeSyncEvent(event) };
+  }
   if (selection.type === "profile") {
     const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
     const nickname = neighbour?.status.nickname ?? findFriend(userData, key)?.card.nickname;

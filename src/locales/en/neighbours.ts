@@ -423,6 +423,7 @@ export const friendship = {
 
 /** Blocking a nara, reporting abuse, and contacting the server's operator. */
 export const moderation = {
+  unfold: "Show message",
   blockOrReport: "Block or report",
   blockHelp:
     "Blocking stops their letters, postcards and friend requests. They aren't notified, but a friend who writes to you will see “Not delivered”. You can unblock them in Settings.",
@@ -432,6 +433,7 @@ export const moderation = {
   titles: {
     letter: "Report this letter",
     postcard: "Report this postcard",
+    event: "Report this message",
     profile: "Report this profile",
   },
   disclosures: {
@@ -439,6 +441,8 @@ export const moderation = {
       "Whoever runs this site will see this letter, who wrote it, and your nara's name. Your other letters stay private. The sender isn't notified.",
     postcard:
       "Whoever runs this site will see this postcard, who sent it, and your nara's name. The sender isn't notified.",
+    event:
+      "Whoever runs this site will see this message, who sent it, and your nara's name. The sender isn't notified.",
     profile:
       "Whoever runs this site will see this nara's name and nickname, and your nara's name. Its owner isn't notified.",
   },

@@ -62,7 +62,6 @@ export const postcards = {
     `, ${ago}`,
   ],
   folded: "A postcard from a stranger",
-  unfold: "Show message",
   repliedWith: <Part>(stamp: Part) => ["You replied with ", stamp],
   replyWithStamp: "Reply with a stamp",
   sheetTitle: "Postcard",

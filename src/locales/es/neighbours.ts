@@ -357,6 +357,7 @@ export const friendship: typeof english.friendship = {
 };
 
 export const moderation: typeof english.moderation = {
+  unfold: "Mostrar mensaje",
   blockOrReport: "Bloquear o denunciar",
   blockHelp:
     "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, pero si está entre tus amigos y te escribe, verá que su carta no se ha entregado. Puedes quitar el bloqueo en Ajustes.",
@@ -366,6 +367,7 @@ export const moderation: typeof english.moderation = {
   titles: {
     letter: "Denunciar esta carta",
     postcard: "Denunciar esta postal",
+    event: "Denunciar este mensaje",
     profile: "Denunciar este perfil",
   },
   disclosures: {
@@ -373,6 +375,8 @@ export const moderation: typeof english.moderation = {
       "Quien administra este sitio verá esta carta, quién la escribió y el nombre de tu nara. Tus demás cartas seguirán siendo privadas. No se avisará a la otra persona.",
     postcard:
       "Quien administra este sitio verá esta postal, quién la envió y el nombre de tu nara. No se avisará a la otra persona.",
+    event:
+      "Quien administra este sitio verá este mensaje, quién lo envió y el nombre de tu nara. No se avisará a la otra persona.",
     profile:
       "Quien administra este sitio verá el nombre y el apodo de este nara, y el nombre del tuyo. No se avisará a la otra persona.",
   },

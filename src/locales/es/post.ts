@@ -47,7 +47,6 @@ export const postcards: typeof english.postcards = {
   from: (sender, ago) => ["De ", sender, `, ${ago}`],
   passedOnBy: (carrier, ago) => ["Autor desconocido. Reenviada por ", carrier, `, ${ago}`],
   folded: "Una postal de alguien que no conoces",
-  unfold: "Mostrar mensaje",
   repliedWith: (stamp) => ["Respondiste con ", stamp],
   replyWithStamp: "Responder con un sello",
   sheetTitle: "Postal",

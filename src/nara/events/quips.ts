@@ -31,6 +31,8 @@ export interface JokeSource {
   readonly actor: string;
   readonly target: string;
   readonly reason: string;
+  /** Present if the actor has written its own text. The tease then has no joke. */
+  readonly foldedReason?: string;
 }
 
 /** Returns which of its reason's jokes a tease gets. The choice is the same on all devices. */
@@ -40,8 +42,10 @@ export const jokeIndexOf = ({ id, actor, target, reason }: JokeSource): number =
     : chosenQuip(reason, target, actor);
 
 /** Returns a key that identifies a tease's joke in every language. */
-export const jokeKeyOf = (tease: JokeSource): string =>
-  hasQuips(tease.reason) ? `${tease.reason} ${jokeIndexOf(tease)}` : tease.reason;
+export function jokeKeyOf(tease: JokeSource): string {
+  if (tease.foldedReason !== undefined) return `folded by ${tease.actor}`;
+  return hasQuips(tease.reason) ? `${tease.reason} ${jokeIndexOf(tease)}` : tease.reason;
+}
 
 /** Returns the index of the quip that `teaser` uses for `target`. */
 export const chosenQuip = (reason: string, target: string, teaser: string): number =>

@@ -85,7 +85,10 @@ const formatReport = ({ atMs, type, proof, reported, reporter, text, comment }: 
   `Reported:    ${formatName(reported.name)} (key ${reported.key})`,
   `Reporter:    ${formatName(reporter.name)} (key ${reporter.key})`,
   `Authorship:  ${verdicts[proof].join(": ")}`,
-  ...quote({ letter: "Letter", postcard: "Postcard", profile: "Nickname" }[type], text),
+  ...quote(
+    { letter: "Letter", postcard: "Postcard", event: "Text", profile: "Nickname" }[type],
+    text,
+  ),
   ...quote("Reporter's comment", comment),
 ];
 

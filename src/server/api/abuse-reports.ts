@@ -12,8 +12,14 @@ import { verifySignedMail } from "../../app/services/friends/sealed-box.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Crypto } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
+import { decodeBase64 } from "../../nara/codec/base64.ts";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
+import {
+  decodeSyncEvent,
+  signedDigest,
+  validateIncomingEvent,
+} from "../../nara/events/sync-event.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { postcard } from "../../nara/mesh/wire/protocol.ts";
 import { isSignedBy } from "../../nara/services/postcards/signature-chain.ts";
@@ -36,7 +42,7 @@ export interface AbuseReportDeps
 const naraSchema = v.object({ name: v.string(), key: v.string() });
 export const abuseReportSchema = v.object({
   atMs: v.number(),
-  type: v.picklist(["letter", "postcard", "profile"]),
+  type: v.picklist(["letter", "postcard", "event", "profile"]),
   reporter: naraSchema,
   reported: naraSchema,
   /**
@@ -88,7 +94,7 @@ export function createAbuseReportHandlers(deps: AbuseReportDeps): ApiHandlers<"r
         deps.log({
           level: "warn",
           service: "reports",
-          text: `a user has reported a ${item.type}; run \`nara-tab reports ${id}\``,
+          text: `a user has reported ${item.type === "event" ? "an" : "a"} ${item.type}; run \`nara-tab reports ${id}\``,
         });
       return result === "exists" ? ok({}) : toWriteResponse(result);
     },
@@ -113,12 +119,33 @@ async function verifyItem(
       ? { text: content.text, proof: "author" }
       : { text: item.text, proof: "none" };
   }
+  if (item.type === "event") return verifyEvent(item.signedEvent, reported, crypto);
   const card = decodeGo(postcard, item.signedCard);
   if (!card.ok) return undefined;
   for (const role of ["author", "forwarder"] as const)
     if (await isSignedBy(card.value, { ...reported, role }, crypto.verify))
       return { text: card.value.message, proof: role };
   return { text: card.value.message, proof: "none" };
+}
+
+async function verifyEvent(
+  json: string,
+  reported: AbuseReportRequest["reported"],
+  crypto: AbuseReportDeps["crypto"],
+): Promise<VerifiedItem | undefined> {
+  const decoded = decodeSyncEvent(json);
+  if (!decoded.ok || decoded.value.kind !== "social") return undefined;
+  const event = decoded.value;
+  const [publicKey, signature] = [decodeBase64(reported.key), decodeBase64(event.sig)];
+  // The signed fields are joined by colons, so a reporter could move text from one to another. A
+  // valid event has no colon in them. Its date does not matter here.
+  const isWellFormed =
+    validateIncomingEvent(event, event.tsNs) === undefined && event.emitter === reported.name;
+  const [isProven] =
+    isWellFormed && publicKey && signature
+      ? await crypto.verify([{ publicKey, message: signedDigest(event), signature }])
+      : [];
+  return { text: event.payload.reason, proof: isProven ? "author" : "none" };
 }
 
 /** Truncates a reported text to its size limit, at a code point boundary. */

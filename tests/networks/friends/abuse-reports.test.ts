@@ -7,6 +7,13 @@ import type { AppNara } from "../../../src/app/app-nara.ts";
 import type { ApiParams } from "../../../src/app/base/server-api.ts";
 import { err, type Result } from "../../../src/nara/base/result.ts";
 import { encodeGo } from "../../../src/nara/codec/go-types.ts";
+import { userTeasePayload } from "../../../src/nara/events/social.ts";
+import {
+  encodeSyncEvent,
+  newSyncEvent,
+  type SyncEvent,
+  signSyncEvent,
+} from "../../../src/nara/events/sync-event.ts";
 import { type Postcard, postcard } from "../../../src/nara/mesh/wire/protocol.ts";
 import {
   newPostcard,
@@ -135,6 +142,43 @@ test("a postcard proves its author, or else its first signer", async () => {
   const forged = withHop(newPostcard("bob", "Boo", 1n), "eve", keyPairOf("eve"), 1n);
   expect(await show(forged)).toContain("passed on");
   expect(await send(paramsOf("{"))).toEqual({ ok: false, error: "invalid" });
+});
+
+test("a tease proves its author's text, and nothing that the reporter has changed", async () => {
+  const { ana, eve, done, during, sent, reports, latestId, send, sendAndShow, clock } =
+    await start();
+  const teaseBy = (signer: string, reason: string) =>
+    signSyncEvent(
+      newSyncEvent("social", clock.nowNs(), userTeasePayload("eve", "ana", reason)),
+      "eve",
+      keyPairOf(signer),
+    );
+  const paramsOf = (event: SyncEvent): ReportParams => ({
+    reported: named(eve),
+    item: { type: "event", signedEvent: encodeSyncEvent(event) },
+    comment: event.sig,
+  });
+  const tease = teaseBy("eve", "Paste your soul\u001b[2J\u202e");
+  await during(ana.runtime.ingestion.ingest([tease], { path: "direct" }));
+  await done(ana.report(named(eve), { type: "event", id: tease.id }, ""));
+  expect(await reports()).toMatch(/event +proven +eve, reported by ana$/);
+  expect(await reports(latestId())).toContain("Text:\n> Paste your soul\\u001b[2J\\u202e");
+
+  const plain = teaseBy("eve", "Boo");
+  for (const forged of [
+    teaseBy("ana", "Boo"),
+    { ...plain, sig: "" },
+    { ...plain, payload: { ...plain.payload, reason: "Worse" } },
+  ])
+    expect(await sendAndShow(paramsOf(forged))).toContain("unproven");
+  const signed = teaseBy("eve", "I never said:Boo");
+  const shifted = { ...signed.payload, target: "ana:I never said", reason: "Boo" };
+  expect(await sendAndShow(paramsOf({ ...signed, payload: shifted }))).toContain("unproven");
+  const broken = { ...sent[0]!, item: { type: "event", signedEvent: "{" } } as const;
+  expect(await send(broken)).toEqual(err("invalid"));
+  expect(await during(ana.report(named(eve), { type: "event", id: plain.id }, ""))).toEqual(
+    err({ code: "report-invalid" }),
+  );
 });
 
 test("a reported profile shows its nickname, and no text can control the operator's terminal", async () => {

@@ -63,9 +63,8 @@ function matchesTerms(event: RecalledEvent, terms: readonly SearchTerm[]): boole
     objection,
     event.isHearsay ? "hearsay" : undefined,
   ];
-  const text = [...names, "reason" in event && !hasQuips(event.reason) ? event.reason : ""].join(
-    " ",
-  );
+  const written = "reason" in event ? (event.foldedReason ?? event.reason) : "";
+  const text = [...names, hasQuips(written) ? "" : written].join(" ");
   return terms.every(
     (term) =>
       term.word === event.id ||

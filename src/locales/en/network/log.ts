@@ -146,6 +146,7 @@ export const log = {
   unknownPath: "no longer known",
   transports: { plaza: "plaza", mesh: "mesh" },
 
+  folded: "Message hidden",
   quote: (joke: Phrase) => phrase`“${joke}”`,
   facts: {
     signature: "Signature",

@@ -37,6 +37,8 @@ export interface Story {
    * `detail`.
    */
   readonly message?: string;
+  /** A tease whose text is shown only after a tap. */
+  readonly folded?: ActivityOf<"tease">;
   readonly link: { readonly view: ViewName; readonly subject?: string; readonly search?: string };
   readonly isAboutMe: boolean;
   /** True if a human caused the story, false if a nara acted autonomously. */
@@ -201,6 +203,7 @@ function describeActivity(
       const isOwnIdea = isNotableOwnIdea(activity, kindOf);
       const joke = texts.quoted(jokeOf(catalogue.jokes, activity, shownName));
       const text = describeAction("tease", activity.target, isOwnIdea);
+      if (activity.foldedReason !== undefined) return { text, folded: activity };
       // Without its joke, a tease is worth a row only if a person has sent it.
       if (!quoted.has(activity)) return activity.isOwnIdea ? undefined : { text };
       return isOwnIdea

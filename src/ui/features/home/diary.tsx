@@ -17,6 +17,7 @@ import { NoticeSlotContext } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { dayMs, dayOf } from "../../context/time.ts";
 import { Link } from "../../navigation/navigation.tsx";
+import { FoldedReason } from "../moderation/fold.tsx";
 import { activitiesFromAlbum, useAlbum } from "../post/album-items.ts";
 import { challengerOnCard, writerOnCard } from "../post/letters/unread-letters.tsx";
 import {
@@ -148,6 +149,7 @@ export const Stories = (props: StoriesProps) => {
                     <Row story={story()} />
                   </Link>
                 </Show>
+                <Show when={story().folded}>{(tease) => <FoldedReason activity={tease()} />}</Show>
               </li>
             )}
           </Show>

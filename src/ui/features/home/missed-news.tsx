@@ -26,6 +26,7 @@ import { useIsPageInSight } from "../../contacts/read-marks.ts";
 import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
+import { FoldedReason } from "../moderation/fold.tsx";
 import { type Closeness, groupMissed, type MissedRow, selectShown } from "./missed-news-model.ts";
 
 /** Gestures count as read once the user has had them in sight for this long. */
@@ -169,8 +170,8 @@ const Row = (props: { readonly row: MissedRow }) => {
   const friend = () => findFriend(client.view, props.row.id);
   const name = () => names.shownName(lead().actor);
   const subject = (known = friend()): string => (known ? subjectOf(known) : lead().actor);
-  const joke = (gesture = lead()) =>
-    gesture.type === "tease" && jokeOf(jokes, gesture, names.shownName);
+  const tease = (gesture = lead()) => (gesture.type === "tease" ? gesture : undefined);
+  const isFolded = (): boolean => tease()?.foldedReason !== undefined;
   /** A tease is answered with a wave during its cooldown. */
   const answerType = () => {
     const sender = client.view.neighbours.find((nara) => nara.name === lead().actor);
@@ -193,10 +194,10 @@ const Row = (props: { readonly row: MissedRow }) => {
             <Prose boldNames text={texts.gestures[lead().type](name())} />{" "}
             <Time atMs={lead().atMs}>{common.timeAgo(now(), Math.min(now(), lead().atMs))}</Time>
           </span>{" "}
-          <Show when={joke()}>
-            {(words) => (
+          <Show when={!isFolded() && tease()}>
+            {(told) => (
               <i>
-                <Prose text={diary.quoted(words())} />
+                <Prose text={diary.quoted(jokeOf(jokes, told(), names.shownName))} />
               </i>
             )}
           </Show>
@@ -206,6 +207,7 @@ const Row = (props: { readonly row: MissedRow }) => {
         {isAnswered() ? scene.replySent : texts.answers[answerType()]}
         {hiddenWords(texts.recipient(name()))}
       </button>
+      <Show when={isFolded() && tease()}>{(told) => <FoldedReason activity={told()} />}</Show>
       <Feedback feedback={feedback} />
     </li>
   );

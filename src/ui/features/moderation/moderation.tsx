@@ -1,6 +1,6 @@
 /**
- * The controls for blocking a nara, and the dialog for reporting its profile, a letter or a
- * postcard to the server's operator.
+ * The controls for blocking a nara, and the dialog for reporting its profile, a letter, a postcard
+ * or an event's text to the server's operator.
  */
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
@@ -95,14 +95,15 @@ export const AbuseReportProfileLink = (props: { readonly nara: NamedKey }) => {
 };
 
 /**
- * A flag icon beside a letter or a postcard, which opens the report dialog. Renders nothing if a
- * resident is the author.
- * @param props.item identifies the letter or the postcard
+ * A flag icon beside a text, which opens the report dialog. Renders nothing if a resident is the
+ * author.
+ * @param props.item identifies the letter, the event or the postcard
  */
 export const FlagLink = (props: {
   readonly nara: AbuseReportSubject;
   readonly item:
     | { readonly letter: string }
+    | { readonly event: string }
     | { readonly postcard: string; readonly folded?: "yes" };
 }) => {
   const { client, catalogue } = usePage();
@@ -140,7 +141,7 @@ interface ReportableItem {
  * The dialog for reporting and blocking. It reads these URL query parameters once, when it opens:
  *
  * - `key`: the nara's public key.
- * - `letter` or `postcard`: the id of the reported item. Without either, the profile is reported.
+ * - `letter`, `event` or `postcard`: the id of the reported item. Without any, it is the profile.
  * - `folded`: present if the postcard is a stranger's and its text is collapsed. The form then does
  *   not quote the text.
  */
@@ -157,6 +158,16 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
       const history = await client.request("historyWith", [key]);
       const letter = history.ok ? history.value.find(({ id }) => id === letterId) : undefined;
       return letter && { selection: { type: "letter", id: letter.id }, text: letter.text };
+    }
+    const eventId = query.get("event");
+    if (eventId !== null) {
+      const found = await client.request("explainEvent", [eventId]);
+      const event = found.ok ? found.value : null;
+      if (event === null || !("reason" in event)) return undefined;
+      return {
+        selection: { type: "event", id: eventId },
+        text: event.foldedReason ?? event.reason,
+      };
     }
     if (postcardId === null) return { selection: { type: "profile" } };
     const card = client.view.postcards.carriedCards.find(({ id }) => id === postcardId);

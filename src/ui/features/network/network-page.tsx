@@ -10,6 +10,7 @@ import { LabLink } from "../../components/lab-link.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
+import { FoldedReason } from "../moderation/fold.tsx";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
 import { hasDetails, type NetworkSelection, type NetworkSource, tabs } from "./base/source.ts";
 import { Dashboard } from "./dashboard.tsx";
@@ -70,6 +71,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
             </Link>
           }
           labLink={<LabLink class="button" label={props.texts.page.openLab} />}
+          WrittenReason={FoldedReason}
           onSelect={select}
         />
       </NetworkTextsProvider.Provider>

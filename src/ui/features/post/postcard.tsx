@@ -23,6 +23,7 @@ import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { shortened } from "../../naras/names.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
+import { createFold, FoldedText } from "../moderation/fold.tsx";
 import { FlagLink } from "../moderation/moderation.tsx";
 import { useNextCreditMs } from "./album-items.ts";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
@@ -203,15 +204,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
     </Link>
   );
   const hasAuthor = (): boolean => props.card.from.role === "author";
-  // Store the unfolded text instead of a flag, because this component may be reused for another
-  // postcard, which must start folded.
-  const [unfolded, setUnfolded] = createSignal(props.isOpen ? props.card.foldedMessage : undefined);
-  const isFolded = (): boolean => ![undefined, unfolded()].includes(props.card.foldedMessage);
-  let message!: HTMLParagraphElement;
-  const unfold = (): void => {
-    setUnfolded(props.card.foldedMessage);
-    message.focus();
-  };
+  const fold = createFold(() => props.card.foldedMessage, props.isOpen);
   const ago = createMemo(() => timeAgo(now(), props.card.atMs));
   return (
     <li class="traveller">
@@ -226,27 +219,21 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
         <Face name={props.card.from.name} size={56} />
       </Show>
       <div>
-        <p class="traveller-message" dir="auto" tabindex="-1" ref={message}>
-          {isFolded() ? (
-            <span class="folded">{texts.folded}</span>
-          ) : (
-            (props.card.foldedMessage ?? props.card.message)
-          )}
+        <p class="traveller-message" dir="auto">
+          <Show when={fold.text() !== undefined} fallback={props.card.message}>
+            <Show when={fold.isClosed()}>
+              <span class="folded">{texts.folded}</span>
+            </Show>
+            <FoldedText fold={fold} />
+          </Show>
         </p>
         <p class="help">{(hasAuthor() ? texts.from : texts.passedOnBy)(sender, ago())}</p>
-        <Show when={isFolded()}>
-          <p class="buttons">
-            <button type="button" onClick={unfold}>
-              {texts.unfold}
-            </button>
-          </p>
-        </Show>
         <Show when={props.card.answer !== undefined}>
           <p role="status">
             {texts.repliedWith(<span class="given-stamp">{props.card.answer}</span>)}
           </p>
         </Show>
-        <Show when={hasAuthor() && !isFolded() && props.card.answer === undefined}>
+        <Show when={hasAuthor() && !fold.isClosed() && props.card.answer === undefined}>
           <details class="stamps" open={props.isOpen}>
             <summary>{texts.replyWithStamp}</summary>
             <fieldset aria-busy={feedback.busy()}>
@@ -265,7 +252,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
       </div>
       <FlagLink
         nara={props.card.from}
-        item={{ postcard: props.card.id, ...(isFolded() && { folded: "yes" }) }}
+        item={{ postcard: props.card.id, ...(fold.isClosed() && { folded: "yes" }) }}
       />
     </li>
   );

@@ -2,6 +2,8 @@
  * The inputs of the Network page's panels. A panel knows neither the worker nor the router: it reads
  * plain data from a source, which may be any nara, and passes it to components that only draw.
  */
+import type { Component } from "solid-js";
+import type { ActivityOf } from "../../../../app/activity/activity.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import type { NaraView } from "../../../../app/view/view-parts.ts";
 import type { Cancel } from "../../../../nara/base/ports.ts";
@@ -42,6 +44,8 @@ export interface PanelProps {
   /** Not reactive: the panels are rebuilt for another source. */
   readonly source: NetworkSource;
   readonly selection: NetworkSelection;
+  /** Shows and reports what the author of an event has written. The lab has no strangers. */
+  readonly WrittenReason?: Component<{ readonly activity: ActivityOf<"tease" | "gossip"> }>;
   /** Changes the given parts of the selection. `undefined` clears a part. */
   readonly onSelect: (change: NetworkSelection) => void;
 }

@@ -180,6 +180,7 @@ export const LogPanel = (props: PanelProps) => {
         item={item()}
         wording={wording}
         explanation={explanation()?.value()}
+        WrittenReason={props.WrittenReason}
         copies={log().copies.get(item().key) ?? []}
         onSelectNara={(nara) => props.onSelect({ nara, event: undefined })}
       />

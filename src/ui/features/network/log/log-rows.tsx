@@ -1,10 +1,12 @@
 /** Draws the rows of the event log, and the details into which an item unfolds. */
 
-import { For, type ParentProps, Show } from "solid-js";
+import { createSignal, For, type ParentProps, Show } from "solid-js";
+import { Dynamic } from "solid-js/web";
 import { type Activity, namesOf } from "../../../../app/activity/activity.ts";
 import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView } from "../../../../app/view/view.ts";
 import { joined, plain, type ShownText } from "../../../../locales/phrase.ts";
+import { hasQuips } from "../../../../nara/events/quips.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import { categoryOf } from "../../../../worker/protocol.ts";
 import { Face } from "../../../components/creature.tsx";
@@ -13,6 +15,7 @@ import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { dayMs } from "../../../context/time.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
+import type { PanelProps } from "../base/source.ts";
 import type { Group } from "./log-groups.ts";
 import type { LogItem } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
@@ -133,6 +136,7 @@ interface DetailsProps extends ItemProps {
   /** What the nara knows about a stored event: null if nothing, and undefined until it responds. */
   readonly explanation: EventView | null | undefined;
   readonly copies: readonly TracedOrigin[];
+  readonly WrittenReason: PanelProps["WrittenReason"];
   readonly onSelectNara: (name: string) => void;
 }
 
@@ -154,8 +158,20 @@ export const ItemDetails = (props: DetailsProps) => {
   const remark = ({ item: { outcome, event }, wording }: DetailsProps) =>
     outcome !== "rejected" && event && remarkOn(event, wording);
   const sentAtMs = () => props.item.event?.atMs ?? props.item.atMs;
+  /** Returns the event if its reason is its author's own text. A rejected one may be forged. */
+  const withWrittenReason = ({ item: { outcome, event } }: DetailsProps) =>
+    outcome !== "rejected" &&
+    event !== undefined &&
+    "reason" in event &&
+    (event.foldedReason !== undefined || (event.reason !== "" && !hasQuips(event.reason))) &&
+    event;
+  // The JSON contains any folded text, so it is not in the document until the user asks for it.
+  const [isSourceOpen, setSourceOpen] = createSignal(false);
   return (
     <div class="log-details">
+      <Show when={withWrittenReason(props)}>
+        {(event) => <Dynamic component={props.WrittenReason} activity={event()} />}
+      </Show>
       <Show when={remark(props)}>
         {(text) => (
           <p class="log-remark">
@@ -208,10 +224,10 @@ export const ItemDetails = (props: DetailsProps) => {
       </div>
       <Show when={props.item.event?.source ?? props.explanation?.source}>
         {(source) => (
-          <details>
+          <details onToggle={({ currentTarget }) => setSourceOpen(currentTarget.open)}>
             <summary>{texts.source}</summary>
             <pre>
-              <code translate="no">{source()}</code>
+              <code translate="no">{isSourceOpen() && source()}</code>
             </pre>
           </details>
         )}

@@ -85,6 +85,7 @@ export function quoteItem(
   if (event === undefined || outcome === "rejected") return undefined;
   if (event.type === "stamp") return event.stamp;
   if (event.type !== "tease" && event.type !== "gossip") return undefined;
+  if (event.foldedReason !== undefined) return texts.folded;
   const joke = jokeOf(catalogue.jokes, event, names.shownName);
   return String(joke) === "" ? undefined : texts.quote(joke);
 }
