@@ -409,11 +409,12 @@ export const friendship = {
     rejected: (name: ShownName) =>
       `${name} wasn't accepting your mail when you last wrote. They may have blocked you, or removed you as a friend.`,
   },
-  relations: { blocked: "Blocked", deleted: "Deleted" },
+  relations: { deleted: "Deleted" },
   block: "Block",
   unblock: "Unblock",
   blocked: "Blocked naras",
-  isBlocked: "Blocked. You won't get their letters, postcards or friend requests.",
+  blockedNara: "Blocked nara",
+  isBlocked: "Blocked. You won't see anything from this nara, or get their mail.",
   remove: "Remove friend",
   removeWarning: (name: ShownName) =>
     `This deletes all your letters with ${name} on all your devices, and ${name} won't be able to write to you. It can't be undone.`,
@@ -426,9 +427,9 @@ export const moderation = {
   unfold: "Show message",
   blockOrReport: "Block or report",
   blockHelp:
-    "Blocking stops their letters, postcards and friend requests. They aren't notified, but a friend who writes to you will see “Not delivered”. You can unblock them in Settings.",
+    "Blocking hides this nara and everything from it, and stops their letters and friend requests. They aren't notified, but a friend who writes to you will see “Not delivered”. You can unblock them in Settings.",
   blockHelpWithoutMailboxes:
-    "Blocking stops their mail and friend requests. They aren't notified. You can unblock them in Settings.",
+    "Blocking hides this nara and everything from it, and stops their mail and friend requests. They aren't notified. You can unblock them in Settings.",
   report: "Report",
   titles: {
     letter: "Report this letter",

@@ -344,11 +344,12 @@ export const friendship: typeof english.friendship = {
     rejected: (name) =>
       `${name} no aceptaba tu correo la última vez que escribiste. Puede que te haya bloqueado o quitado de sus amigos.`,
   },
-  relations: { blocked: "Nara bloqueado", deleted: "Nara eliminado" },
+  relations: { deleted: "Nara eliminado" },
   block: "Bloquear",
   unblock: "Desbloquear",
   blocked: "Naras bloqueados",
-  isBlocked: "Nara bloqueado. No recibirás sus cartas, postales ni solicitudes.",
+  blockedNara: "Nara bloqueado",
+  isBlocked: "Nara bloqueado. No verás nada de este nara ni recibirás su correo.",
   remove: "Quitar de amigos",
   removeWarning: (name) =>
     `Se borrarán todas tus cartas con ${name} en todos tus dispositivos, y ${name} ya no podrá escribirte. No se puede deshacer.`,
@@ -360,9 +361,9 @@ export const moderation: typeof english.moderation = {
   unfold: "Mostrar mensaje",
   blockOrReport: "Bloquear o denunciar",
   blockHelp:
-    "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, pero si está entre tus amigos y te escribe, verá que su carta no se ha entregado. Puedes quitar el bloqueo en Ajustes.",
+    "No verás nada de este nara, y dejarás de recibir sus cartas y solicitudes. No se le avisará, pero si está entre tus amigos y te escribe, verá que su carta no se ha entregado. Puedes quitar el bloqueo en Ajustes.",
   blockHelpWithoutMailboxes:
-    "Dejarás de recibir su correo y sus solicitudes. No se le avisará. Puedes quitar el bloqueo en Ajustes.",
+    "No verás nada de este nara, y dejarás de recibir su correo y sus solicitudes. No se le avisará. Puedes quitar el bloqueo en Ajustes.",
   report: "Denunciar",
   titles: {
     letter: "Denunciar esta carta",

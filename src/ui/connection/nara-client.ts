@@ -65,6 +65,11 @@ export interface NaraClient<View = PageView> {
    * healthy.
    */
   readonly hostError: Accessor<string | undefined>;
+  /**
+   * The number of snapshots received. The host sends one whenever a nara's standing changes, so
+   * earlier results of commands may then contain what must no longer be shown.
+   */
+  readonly snapshotCount: Accessor<number>;
   /** Returns whether the deployment is known to have a capability. Promises depend on this. */
   offers(capability: Capability): boolean;
   /**
@@ -154,6 +159,7 @@ export const createNaraClient = (
 ): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
+  const [snapshotCount, setSnapshotCount] = createSignal(0);
   const [settings, setSettings] = createSignal<Settings>();
   const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
   const [capabilities, setCapabilities] = createSignal<Capabilities>();
@@ -246,6 +252,7 @@ export const createNaraClient = (
       const before = replica.host;
       replica = step.replica;
       if (message.type === "state") {
+        setSnapshotCount((count) => count + 1);
         setClockOffsetMs(message.clockOffsetMs ?? 0);
         setCapabilities((known) => message.capabilities ?? known);
       }
@@ -259,6 +266,7 @@ export const createNaraClient = (
   return {
     host,
     hostError,
+    snapshotCount,
     onTrace(listener) {
       const remove = traceListeners.add(listener);
       if (traceListeners.size === 1) sendTraceSubscription();

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { withFriends } from "../naras/neighbour-list.ts";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
-import { findFriend, isBlockedName, resolveSubject, subjectOf } from "./friend-names.ts";
+import { findBlocked, findFriend, resolveSubject, subjectOf } from "./friend-names.ts";
 
 const present = { ...sampleNeighbour(0, 0), name: "alice", nickname: "Al", publicKey: "new+/=" };
 const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
@@ -20,8 +20,9 @@ test("friends who share a name are found by key, and the name resolves to the fr
 });
 
 test("blocking a nara does not block the current holder of its name", () => {
-  expect(isBlockedName(view, "alice")).toBe(false);
-  expect(isBlockedName({ friends, neighbours: [] }, "alice")).toBe(true);
+  expect(findBlocked(view, "alice")).toBeUndefined();
+  expect(findBlocked({ friends, neighbours: [] }, "alice")?.key).toBe("old+/=");
+  expect(findBlocked(view, "old-_")?.name).toBe("alice");
 });
 
 test("no nickname is shown for a name that two friends share", () => {

@@ -24,35 +24,26 @@ export const subjectOf = ({ key }: Pick<NaraCard, "key">): string =>
  * Finds a friend by key, or else by name.
  * @param subject a key in base64 or base64url, or a name
  */
-export function findFriend(view: FriendsAndNeighbours, subject: string): FriendView | undefined {
-  const { all } = view.friends;
-  const byKey = all.find((friend) => [friend.key, subjectOf(friend)].includes(subject));
-  return byKey ?? all.find((friend) => hasName(view, friend, subject));
-}
-
-export const isBlockedName = (view: FriendsAndNeighbours, name: string | undefined): boolean =>
-  view.friends.blocked.some((blocked) => hasName(view, blocked, name));
+export const findFriend = (view: FriendsAndNeighbours, subject: string): FriendView | undefined =>
+  findBySubject(view, view.friends.all, subject);
 
 /**
  * The user's relation to a nara, which determines the available actions. `deleted` is a friend
  * whose nara has been erased.
  */
-export type Relation = "deleted" | "blocked" | "friend" | "stranger";
+export type Relation = "deleted" | "friend" | "stranger";
 
 export function relationTo(view: Pick<NaraView, "friends">, key: string | undefined): Relation {
   const friend = view.friends.all.find((candidate) => candidate.key === key);
-  if (friend?.lastSentState === "erased") return "deleted";
-  if (findBlocked(view, key) !== undefined) return "blocked";
-  return friend === undefined ? "stranger" : "friend";
+  if (friend === undefined) return "stranger";
+  return friend.standing === "deleted" ? "deleted" : "friend";
 }
 
-export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string | undefined) =>
-  friends.blocked.find((blocked) => blocked.key === key);
+/** Finds an entry in the list of blocks, which is the only part of the view that has the nara. */
+export const findBlocked = (view: FriendsAndNeighbours, subject: string | undefined) =>
+  findBySubject(view, view.friends.blocked, subject);
 
-/**
- * Returns the label of a blocked nara: the nickname that was stored with the block, and its name.
- * The nara's current nickname is never shown (neighbour-list.ts).
- */
+/** Returns the label in the list of blocks: the nickname stored with the block, and the name. */
 export function blockedName(names: NaraNames, { name, card }: BlockedView): ShownName {
   const shown = names.withoutNicknames().shownName(name);
   return card?.nickname ? qualified(names.bareName(card), shown) : shown;
@@ -60,7 +51,7 @@ export function blockedName(names: NaraNames, { name, card }: BlockedView): Show
 
 const qualified = (nickname: ShownName, name: ShownName) => `${nickname} (${name})` as ShownName;
 
-/** A route parameter, with the name and, for a friend, the key that it stands for. */
+/** A route parameter, with the name and, for a friend or a blocked nara, the key that it stands for. */
 interface ResolvedSubject {
   readonly subject: string;
   readonly name: string;
@@ -77,9 +68,10 @@ export function resolveSubject(
   before?: ResolvedSubject,
 ): ResolvedSubject {
   const known = before?.subject === subject ? before : undefined;
-  const friend = findFriend(view, known?.key ?? subject);
-  if (friend === undefined) return known ?? { subject, name: subject };
-  return { subject, name: friend.name, key: friend.key };
+  const wanted = known?.key ?? subject;
+  const nara = findFriend(view, wanted) ?? findBlocked(view, wanted);
+  if (nara === undefined) return known ?? { subject, name: subject };
+  return { subject, name: nara.name, key: nara.key };
 }
 
 /** Tracks the nara that a sheet is about (see {@link resolveSubject}). */
@@ -89,6 +81,7 @@ export function useSubject(subject: Accessor<string>) {
   return {
     name: createMemo(() => resolved().name),
     friend: () => view.friends.all.find(({ key }) => key === resolved().key),
+    blocked: () => findBlocked(view, resolved().key),
   };
 }
 
@@ -99,9 +92,7 @@ export function useSubject(subject: Accessor<string>) {
 export function useFriendName(): (friend: NaraCard) => ShownName {
   const { client, names } = usePage();
   return (friend) => {
-    const blocked = findBlocked(client.view, friend.key);
-    if (!hasNamesake(client.view, friend))
-      return blocked ? blockedName(names, blocked) : names.shownName(friend.name);
+    if (!hasNamesake(client.view, friend)) return names.shownName(friend.name);
     const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}` as ShownName;
     return friend.nickname ? qualified(names.bareName(friend), tagged) : tagged;
   };
@@ -111,16 +102,14 @@ export function useFriendName(): (friend: NaraCard) => ShownName {
 export const hasNamesake = ({ friends }: FriendsAndNeighbours, { key, name }: NaraCard): boolean =>
   friends.all.some((candidate) => candidate.name === name && candidate.key !== key);
 
-/**
- * Returns whether `name` refers to the given `nara`. Returns false if the name has passed to a
- * neighbour with a different key.
- */
-function hasName(
-  view: FriendsAndNeighbours,
-  nara: Pick<NaraCard, "key" | "name">,
-  name: string | undefined,
-): boolean {
-  if (nara.name !== name) return false;
-  const holderKey = view.neighbours.find((neighbour) => neighbour.name === name)?.publicKey;
-  return !holderKey || holderKey === nara.key;
+/** Finds a nara by key, or else by name, unless that has passed to a neighbour with another key. */
+function findBySubject<Nara extends Pick<NaraCard, "key" | "name">>(
+  { neighbours }: FriendsAndNeighbours,
+  naras: readonly Nara[],
+  subject: string | undefined,
+): Nara | undefined {
+  const holdsName = ({ key, name }: Nara): boolean =>
+    name === subject && (neighbours.find((nara) => nara.name === name)?.publicKey || key) === key;
+  const byKey = naras.find((nara) => subject === nara.key || subject === subjectOf(nara));
+  return byKey ?? naras.find(holdsName);
 }

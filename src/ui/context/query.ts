@@ -6,6 +6,8 @@ import type { NaraClient, ShownResult } from "../connection/nara-client.ts";
 import { useDisplay } from "./display-context.ts";
 import { usePage } from "./page-context.ts";
 
+export type QuerySource = Pick<NaraClient, "request"> & Partial<Pick<NaraClient, "snapshotCount">>;
+
 export interface QueryOptions {
   /** A reactive dependency. The query is refetched when the returned value changes. */
   readonly refetchOn?: () => unknown;
@@ -27,7 +29,7 @@ export const createQuery = <Name extends CommandName>(
  * request is applied.
  */
 export const createQueryWith = <Name extends CommandName>(
-  client: Pick<NaraClient, "request">,
+  client: QuerySource,
   name: Name,
   input: () => CommandInputs[Name],
   { refetchOn, pollIntervalMs, key = "id" }: QueryOptions = {},
@@ -38,6 +40,7 @@ export const createQueryWith = <Name extends CommandName>(
   const queryKey = createMemo(() =>
     JSON.stringify([
       input(),
+      client.snapshotCount?.(),
       refetchOn?.(),
       pollIntervalMs && (pollKey?.() ?? Math.floor(now() / pollIntervalMs)),
     ]),

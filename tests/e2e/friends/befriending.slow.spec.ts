@@ -119,7 +119,7 @@ test("a neighbour's friend request is accepted, and the friend can then be block
   await expect(ben.getByRole("link", { name: "Write a letter" })).toBeVisible();
 
   await button(ben, "Block").click();
-  await expect(ben.getByText("Blocked · Unblock")).toBeVisible();
+  await expect(ben.getByRole("dialog", { name: "Blocked nara" })).toBeVisible();
   await expect(ben.getByRole("link", { name: "Write a letter" })).toBeHidden();
   await openView(ben, "/settings");
   await button(ben, `Unblock ${shortName(anaName)}`).click();

@@ -62,17 +62,20 @@ test("reports reach the operator, who blocks the sender", async ({ browser }) =>
   await expect(ana.getByText("Your report has been sent.")).toBeVisible();
   await button(ana, "Block").click();
   await expect(button(ana, "Unblock")).toBeVisible();
-  await expect(ana.getByRole("dialog").getByRole("heading", { level: 2 })).toContainText("Eve");
+  await expect(ana.locator("body")).not.toContainText(/Eve\b|Buy my pebbles/);
   await ana.keyboard.press("Escape");
   await expect(card).toBeHidden();
   await expect(ana.getByRole("main")).toBeFocused();
 
   await openView(ana, `/letters/${eveName}`);
-  await expect(ana.getByText("Blocked · Unblock")).toBeVisible();
+  await expect(ana.getByRole("dialog", { name: "Blocked nara" })).toBeVisible();
+  await expect(ana.locator("body")).not.toContainText(/Eve\b|You smell/);
   await expect(ana.getByLabel("Your letter")).toBeHidden();
   await openView(ana, "/settings");
   await button(ana, `Unblock Eve (${shortName(eveName)})`).click();
   await expect(ana.getByRole("heading", { name: "Settings" })).toBeFocused();
+  await openView(ana, `/letters/${eveName}`);
+  await expect(ana.getByRole("dialog")).toContainText("You smell");
 
   const reports = await administer("reports");
   expect(reports).toMatch(new RegExp(`letter +proven +${eveName}`));

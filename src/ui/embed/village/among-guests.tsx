@@ -9,7 +9,6 @@ import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { isBlockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { UnsavedText } from "../../features/notebook/data-loss-warnings.tsx";
@@ -37,7 +36,6 @@ export const AmongGuests = (props: { readonly website: string }) => {
       <p>{texts.keepPageOpen}</p>
       <Guests
         page={page}
-        isBlocked={(name) => isBlockedName(client.view, name)}
         feedback={feedback}
         offer={
           <button

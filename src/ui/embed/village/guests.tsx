@@ -39,8 +39,6 @@ const sleepersPollMs = 60_000;
 
 interface GuestsProps {
   readonly page: ScenePage;
-  /** Returns whether the user has blocked a nara. A guest blocks nobody. */
-  isBlocked?(name: string): boolean;
   /**
    * The feedback to the user's actions. While it has a text, that text replaces the status line.
    */
@@ -55,7 +53,7 @@ interface GuestsProps {
 }
 
 export const Guests = (props: GuestsProps) => {
-  const { page, feedback, isBlocked = () => false } = props;
+  const { page, feedback } = props;
   const { client, catalogue, creatures, now } = page;
   const names = page.names.withoutNicknames();
   const { shownName } = names;
@@ -92,8 +90,7 @@ export const Guests = (props: GuestsProps) => {
   const startPlayer = () =>
     createScenePlayer({
       page,
-      activities: () => client.view.activities.filter(({ actor }) => !isBlocked(actor)),
-      isBlocked,
+      activities: () => client.view.activities,
       names,
       // Animate only the avatar and its name, so that the buttons do not move away from the
       // pointer.
@@ -108,6 +105,7 @@ export const Guests = (props: GuestsProps) => {
     });
   const showsOthers = createMemo(() => !props.areOthersHidden);
   const player = createMemo(on(showsOthers, (shows) => (shows ? startPlayer() : undefined)));
+  createEffect(() => played().some((news) => player()?.isGone(news)) && setPlayed([]));
   const drawn = (): readonly NeighbourView[] =>
     shown.guestsFirst(
       (player()?.cast() ?? []).flatMap(({ name }) => player()?.neighbour(name) ?? []),
@@ -119,7 +117,7 @@ export const Guests = (props: GuestsProps) => {
   const isNarrow = createMediaQuery("(width < 24rem)");
   const sleepers = createMemo((): readonly SleepingGuest[] =>
     shown.selectSleepers(
-      recentGuests.value()?.filter(({ name }) => showsOthers() && !isBlocked(name)) ?? [],
+      (showsOthers() && recentGuests.value()) || [],
       me.name,
       [...neighbours(), ...drawn()].map(({ name }) => name),
       // Each sleeper makes all naras smaller.

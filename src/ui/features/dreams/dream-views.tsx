@@ -112,7 +112,7 @@ export function createDreamViews(texts: DreamTexts): DreamViews {
     const recipients = createMemo(() => {
       const isInDream = ({ id }: FriendView) => props.dream.companions.some((c) => c.id === id);
       return client.view.friends.all
-        .filter(({ key, isBlocked }) => !isBlocked && !sentTo().includes(key))
+        .filter(({ key, standing }) => standing !== "deleted" && !sentTo().includes(key))
         .toSorted((a, b) => Number(isInDream(b)) - Number(isInDream(a)));
     });
     const send = async (friend: FriendView): Promise<void> => {

@@ -22,6 +22,7 @@ import { useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { markMailRead } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { DeletedNotice } from "../moderation/moderation.tsx";
 import "./game.css";
 
 export const Game = (props: { readonly subject: string }) => {
@@ -34,7 +35,11 @@ export const Game = (props: { readonly subject: string }) => {
       title={texts.title(<FriendOrNaraName name={name()} friend={friend()} />)}
     >
       <Show when={friend()} fallback={<WithNeighbour name={props.subject} />}>
-        {(friend) => <WithFriend friend={friend()} />}
+        {(friend) => (
+          <Show when={friend().standing === "deleted"} fallback={<WithFriend friend={friend()} />}>
+            <DeletedNotice friend={friend()} />
+          </Show>
+        )}
       </Show>
     </Dialog>
   );

@@ -184,3 +184,16 @@ test("a flood from newcomers is one story, beside those of everybody else", () =
     "lots of teases and waves from newcomers / ",
   ]);
 });
+
+test("every folded tease has a row with its fold, and no joke", () => {
+  const folded = [false, true].map(
+    (isOwnIdea, at) =>
+      ({
+        ...tease(at, "ben", "mochi", isOwnIdea),
+        reason: "random",
+        foldedReason: "pebbles",
+      }) as Activity,
+  );
+  expect(storyTexts(folded)).toEqual(["ben teases you / ", "ben teases you / "]);
+  expect(stories(folded).flatMap((story) => story.folded ?? [])).toEqual(folded);
+});

@@ -3,14 +3,15 @@
  * or an event's text to the server's operator.
  */
 import { useLocation } from "@solidjs/router";
-import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
+import { createResource, createSignal, type ParentProps, Show } from "solid-js";
 import type { AbuseReportSelection } from "../../../app/services/abuse-reports.ts";
+import type { FriendView } from "../../../app/view/view.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { findBlocked, relationTo } from "../../contacts/friend-names.ts";
+import { findBlocked, useFriendName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { Link, LinkButton } from "../../navigation/navigation.tsx";
+import { Link } from "../../navigation/navigation.tsx";
 import { type AbuseReportSubject, isReportable } from "./reportable.ts";
 import "./moderation.css";
 
@@ -49,29 +50,21 @@ export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => 
   );
 };
 
-/** Shows a notice if the nara is blocked or deleted. Otherwise renders nothing. */
-export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
-  const { client, names } = usePage();
-  const texts = useTexts("friendship");
-  const feedback = createFeedback();
-  const relation = () => relationTo(client.view, props.nara.key);
-  const unblock = () => feedback.request("block", [props.nara.key, props.nara.name, false]);
+/** All that a profile or a conversation shows of a blocked nara. */
+export const BlockedSheet = (props: { readonly nara: NamedKey }) => (
+  <Dialog id="blocked" title={useTexts("friendship").blockedNara}>
+    <BlockButton nara={props.nara} />
+  </Dialog>
+);
+
+/** Takes the place of the actions for a friend whose nara has been deleted. */
+export const DeletedNotice = (props: { readonly friend: FriendView }) => {
+  const { mailErrors } = useTexts("friendship");
+  const friendName = useFriendName();
   return (
-    <Switch>
-      <Match when={relation() === "deleted"}>
-        <p class="notice" role="status">
-          {texts.mailErrors.erased(names.shownName(props.nara.name))}
-        </p>
-      </Match>
-      <Match when={relation() === "blocked"}>
-        <div class="notice blocking">
-          {texts.relations.blocked}
-          {" · "}
-          <LinkButton onClick={unblock}>{texts.unblock}</LinkButton>
-          <Feedback feedback={feedback} />
-        </div>
-      </Match>
-    </Switch>
+    <p class="notice" role="status">
+      {mailErrors.erased(friendName(props.friend))}
+    </p>
   );
 };
 
@@ -179,14 +172,13 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
   const isOnlyForwarded = client.view.postcards.carriedCards.some(
     ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
   );
-  // The name is not reactive, because blocking the nara hides its nickname.
-  const shownName = names.shownName(props.name);
   const titles = useTexts("titles");
   const canReport = useReportable();
   const hasForm = (): boolean =>
     !client.lacks("reports") &&
     (nara === undefined || canReport({ ...nara, role: isOnlyForwarded ? "forwarder" : "author" }));
-  const title = (): string => (hasForm() ? titles.views.report : titles.block)(shownName);
+  const title = (): string =>
+    (hasForm() ? titles.views.report : titles.block)(names.shownName(props.name));
 
   return (
     <Dialog id="report" title={title()}>
@@ -236,7 +228,7 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
         </p>
       </Show>
       <Show when={!isSent()}>
-        <Show when={props.item.text}>
+        <Show when={!findBlocked(client.view, props.nara.key) && props.item.text}>
           <blockquote dir="auto" translate="no">
             {props.item.text}
           </blockquote>

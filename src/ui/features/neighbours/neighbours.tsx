@@ -52,7 +52,9 @@ export const Neighbours = () => {
    */
   const namesakes = createMemo(() =>
     view.friends.all
-      .filter(({ key, name }) => findFriend(view, name)?.key !== key)
+      .filter(
+        ({ key, name, standing }) => standing !== "deleted" && findFriend(view, name)?.key !== key,
+      )
       .map((friend) => asNeighbour(friend)),
   );
   const found = createMemo(() => {

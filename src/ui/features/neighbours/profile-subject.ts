@@ -24,7 +24,7 @@ export type ProfileSubject = ReturnType<typeof createProfileSubject>;
 export function createProfileSubject(subject: () => string) {
   const { appearanceOf, client, introduceResident, names } = usePage();
   const { view } = client;
-  const { name, friend } = useSubject(subject);
+  const { name, friend, blocked } = useSubject(subject);
   const isMe = (): boolean => subject() === view.me.name;
   const neighbour = () => {
     const found = friend();
@@ -41,7 +41,7 @@ export function createProfileSubject(subject: () => string) {
     return nara === undefined || !isPersonalityKnown(nara);
   };
   const [elsewhere] = createResource(
-    () => lacksAppearance() && !client.lacks("embeds") && name(),
+    () => lacksAppearance() && !blocked() && !client.lacks("embeds") && name(),
     fetchFromServer,
   );
   const lookup = () =>
@@ -84,7 +84,6 @@ export function createProfileSubject(subject: () => string) {
     return publicKey && !isMe() ? { name: neighbour()?.name ?? name(), publicKey } : undefined;
   };
   const relation = () => relationTo(view, withKey()?.publicKey);
-  const blocked = () => findBlocked(view, withKey()?.publicKey);
   const isPerson = (): boolean =>
     names.isPerson(name()) || found()?.flair.includes(browserBadge) === true;
 
@@ -101,7 +100,8 @@ export function createProfileSubject(subject: () => string) {
     lacksAppearance,
     withKey,
     relation,
-    blocked,
+    /** The server's response does not pass the worker, and may be about a blocked key. */
+    blocked: () => blocked() ?? findBlocked(view, withKey()?.publicKey),
     /** Whether the user's nara knows it, without a lookup. */
     isKnown: (): boolean => known() !== undefined,
     /** The state of the lookup of a nara without an appearance. Undefined if nothing was found. */

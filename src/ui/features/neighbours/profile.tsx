@@ -12,13 +12,12 @@ import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, Prose } from "../../components/nara-name.tsx";
 import { EmbedLink, ShareNara } from "../../components/share.tsx";
 import { isServerBusy, shownOnline } from "../../connection/connection-status.ts";
-import { blockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
-import { UnreachableNotice } from "../moderation/moderation.tsx";
+import { BlockedSheet, DeletedNotice } from "../moderation/moderation.tsx";
 import { WithPresentViews } from "../residents/residents.tsx";
 import { LastSeen, OnlineStatus } from "./neighbours.tsx";
 import {
@@ -40,25 +39,25 @@ import "./neighbours.css";
 
 /** @param props.subject the route parameter: a name, a friend's key, or arbitrary text */
 export const Profile = (props: { readonly subject: string }) => {
-  const { creatures, flags, names } = usePage();
-  const texts = useTexts("profile");
   const subject = createProfileSubject(() => props.subject);
-  const { name, friend, neighbour, isMe, isKnown, lacksAppearance, withKey, relation, blocked } =
-    subject;
+  return (
+    <Show when={subject.blocked()} fallback={<ProfileDialog subject={subject} />}>
+      {(nara) => <BlockedSheet nara={nara()} />}
+    </Show>
+  );
+};
+
+const ProfileDialog = ({ subject }: { readonly subject: ProfileSubject }) => {
+  const { creatures, flags } = usePage();
+  const texts = useTexts("profile");
+  const { name, friend, neighbour, isMe, isKnown, lacksAppearance, withKey, relation } = subject;
   const life = createLifeQuery(name);
   let portrait!: HTMLDivElement;
   return (
     <Dialog
       id="profile"
       class="profile"
-      title={
-        <Show
-          when={blocked()?.card?.nickname ? blocked() : undefined}
-          fallback={<FriendOrNaraName friend={friend()} name={name()} withRealName />}
-        >
-          {(nara) => <bdi translate="no">{blockedName(names, nara())}</bdi>}
-        </Show>
-      }
+      title={<FriendOrNaraName friend={friend()} name={name()} withRealName />}
     >
       <div class="portrait" ref={portrait}>
         <Portrait subject={subject} />
@@ -76,7 +75,7 @@ export const Profile = (props: { readonly subject: string }) => {
         </p>
       </Show>
       <Show when={friend()}>{(shownFriend) => <FriendHistory friend={shownFriend()} />}</Show>
-      <Lately name={name()} teases={blocked() ? undefined : life()?.teases} />
+      <Lately name={name()} teases={life()?.teases} />
       <Show when={neighbour() && !friend()}>
         <NeighbourHistory name={name()} isPersonalityKnown={!lacksAppearance()} />
       </Show>
@@ -194,8 +193,8 @@ const Interactions = (props: { readonly subject: ProfileSubject; pat(): void }) 
   return (
     <>
       <Requests requests={requests()} />
-      <Show when={withKey()}>
-        {(nara) => <UnreachableNotice nara={{ name: nara().name, key: nara().publicKey }} />}
+      <Show when={relation() === "deleted" && friend()}>
+        {(deleted) => <DeletedNotice friend={deleted()} />}
       </Show>
       <Show when={neighbour()}>
         {(nara) => (

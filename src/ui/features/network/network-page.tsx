@@ -26,6 +26,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
   const source: NetworkSource = {
     view: client.view,
     request: client.request,
+    snapshotCount: client.snapshotCount,
     onTrace: (listener) =>
       createRoot((dispose) => {
         createEffect(() => isVisible() && onCleanup(client.onTrace(listener)));

@@ -13,13 +13,7 @@ import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog, Page, PageSection } from "../../components/layout.tsx";
 import { Prose } from "../../components/nara-name.tsx";
-import {
-  isBlockedName,
-  relationTo,
-  subjectOf,
-  useFriendName,
-  useSubject,
-} from "../../contacts/friend-names.ts";
+import { subjectOf, useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
@@ -67,8 +61,6 @@ const Postcards = () => {
   const { client, names, now } = usePage();
   const texts = useTexts("postcards");
   const cards = () => client.view.postcards;
-  const carried = () =>
-    cards().carriedCards.filter(({ from }) => !isBlockedName(client.view, from.name));
   /** Whether the server meets outside naras, which this nara cannot call without a public address. */
   const isCutOffFromOutside = (): boolean => {
     const { relay, isAnnounced } = client.view.mesh;
@@ -100,11 +92,11 @@ const Postcards = () => {
    */
   const cardToReplyTo = createMemo(() => {
     const sender = new URLSearchParams(address.search).get("answer");
-    return carried().find(({ from }) => from.name === sender);
+    return cards().carriedCards.find(({ from }) => from.name === sender);
   });
   const otherCarried = () =>
-    carried()
-      .filter((card) => card !== cardToReplyTo())
+    cards()
+      .carriedCards.filter((card) => card !== cardToReplyTo())
       .sort((a, b) => Number(names.isPerson(b.from.name)) - Number(names.isPerson(a.from.name)));
 
   return (
@@ -316,7 +308,7 @@ const LetterList = () => {
 };
 
 const InboxRow = (props: { readonly friend: FriendView; readonly isOpen: boolean }) => {
-  const { client, now } = usePage();
+  const { now } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
@@ -330,9 +322,8 @@ const InboxRow = (props: { readonly friend: FriendView; readonly isOpen: boolean
    * preview, because they stay sealed until the user opens them.
    */
   const note = (): string | undefined => {
-    const { lastLetter, unreadLetters } = props.friend;
-    const relation = relationTo(client.view, props.friend.key);
-    if (relation === "blocked" || relation === "deleted") return relations[relation];
+    const { lastLetter, unreadLetters, standing } = props.friend;
+    if (standing === "deleted") return relations.deleted;
     if (unreadLetters > 0) return texts.unopened(unreadLetters);
     if (hasChallenge(props.friend)) return texts.challenged;
     return lastLetter === null ? texts.writeFirst : error();

@@ -7,7 +7,7 @@
  */
 
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
-import type { Activity } from "../../../app/activity/activity.ts";
+import { type Activity, namesOf } from "../../../app/activity/activity.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
 import type { GuestView } from "../../../worker/protocol.ts";
@@ -45,8 +45,6 @@ export interface ScenePlayerOptions {
   readonly page: ScenePage;
   /** Returns all activities, oldest first. Reactive. */
   activities(): readonly Activity[];
-  /** Returns true if the neighbour must stay off the stage. */
-  isBlocked(name: string): boolean;
   /** Returns when the user came back to the page after a long absence, if they did. */
   returnedAtMs?(): number | undefined;
   /** Returns the options of the stage. Called before each scene. */
@@ -109,7 +107,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
   const { jokes } = catalogue;
   const { spoken } = catalogue.scene;
   const { view } = client;
-  const { names, isBlocked, slotCount, idleAnimation, shownPartOf = (news) => news } = options;
+  const { names, slotCount, idleAnimation, shownPartOf = (news) => news } = options;
   const me = view.me.name;
   const queue = createSceneQueue({
     myName: me,
@@ -120,14 +118,15 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     visitStartMs: () => options.returnedAtMs?.() ?? client.nowMs() - performance.now(),
   });
   const [readNews, readTrends] = [createNewsReader(), createTrendReader()];
-  const extras = createMemo(() => options.extras().filter(({ name }) => !isBlocked(name)));
-  const friends = createMemo(() => options.friends?.().filter((name) => !isBlocked(name)) ?? []);
+  const extras = createMemo(options.extras);
+  const friends = createMemo(() => options.friends?.() ?? []);
   /** The neighbours that stay on the stage even while they are offline. */
   const settled = createMemo(() => [...friends(), ...(options.sleepers?.() ?? [])]);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [acting, setActing] = createSignal<readonly string[]>([]);
   /** The stage of the current scene, or undefined between scenes. */
   let stage: Stage | undefined;
+  let playing: readonly News[] = [];
   let timer: number | undefined;
   /** The cast as it was before the most recent removal. */
   let castBefore: readonly PlacedNara[] = [];
@@ -136,6 +135,10 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     view.neighbours.find((candidate) => candidate.name === name);
   const isOnline = (nara: NeighbourView | undefined): boolean =>
     nara !== undefined && shownOnline(nara, view) === "ONLINE";
+  /** Returns true if the view has lost both the news and one of its naras, as after a block. */
+  const isGone = (news: News): boolean =>
+    namesOf(news).some((name) => name !== me && neighbour(name) === undefined) &&
+    !options.activities().some(({ id }) => id === news.id);
 
   /**
    * Removes offline neighbours that have no queued scene, and fills the free slots with friends
@@ -145,7 +148,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     const first = settled().slice(0, slotCount());
     const stays = (name: string): boolean =>
       first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
-    const here = cast().filter(({ name }) => stays(name) && !isBlocked(name));
+    const here = cast().filter(({ name }) => stays(name));
     const present = new Set([...here.map(({ name }) => name), ...first]);
     const more = extras()
       .filter((candidate) => !present.has(candidate.name) && isOnline(candidate))
@@ -164,6 +167,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     window.clearTimeout(timer);
     stage?.end();
     stage = undefined;
+    playing = [];
     setActing([]);
   };
   const openStage = (durationMs: number): Stage => {
@@ -194,6 +198,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     options.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     const opened = openStage(durationMs);
+    playing = crowd;
     setActing(naras);
     play(opened, near, {
       me,
@@ -254,6 +259,8 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     for (const news of found.flatMap((whole) => shownPartOf(whole) ?? [])) {
       if (!isDepartureOf(news, friends()) && !isGoodbyeOfStranger(news, isOnHill)) queue.add(news);
     }
+    queue.remove(isGone);
+    if (playing.some(isGone)) end();
     // Track these signals too, because the cast can change without any news.
     extras();
     settled();
@@ -273,6 +280,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
      */
     cast: () => [...cast()].sort((a, b) => a.slot - b.slot),
     neighbour,
+    isGone,
     /** Returns true if the neighbour takes part in the current scene. */
     isActing: (name: string) => acting().includes(name),
   };

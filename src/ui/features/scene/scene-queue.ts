@@ -124,6 +124,9 @@ export function createSceneQueue(deps: SceneQueueDeps) {
       const oldestAmbient = queued.findIndex(({ origin }) => origin === "ambient");
       queued = queued.toSpliced(Math.max(0, oldestAmbient), 1);
     },
+    remove(isUnwanted: (news: News) => boolean): void {
+      queued = queued.filter(({ news }) => !isUnwanted(news));
+    },
     /**
      * Dequeues the news to play now, which may interrupt the current scene. Returns several items
      * if several naras did the same thing, and undefined if nothing is due.

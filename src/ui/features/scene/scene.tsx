@@ -11,7 +11,6 @@ import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { Creature } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../connection/connection-status.ts";
-import { isBlockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
@@ -123,24 +122,22 @@ export const Scene = (props: SceneProps) => {
     if (hidden) newsWaitsUntilMs = habitAtMs + habitDurationMs;
   });
 
-  const friends = createMemo(() => [
-    ...new Set(byLatestLetter(view.friends.all).map(({ name }) => name)),
-  ]);
+  const friends = createMemo(() => {
+    const living = view.friends.all.filter(({ standing }) => standing !== "deleted");
+    return [...new Set(byLatestLetter(living).map(({ name }) => name))];
+  });
   /** Half of the slots are for people: friends first, then those who are awake, then sleepers. */
   const sleepers = createMemo(() => {
     const people = listPeople(view, names.kindOf);
     const namesOf = (naras: readonly NeighbourView[]): readonly string[] =>
-      naras
-        .map(({ name }) => name)
-        .filter((name) => !friends().includes(name) && !isBlockedName(view, name));
+      naras.map(({ name }) => name).filter((name) => !friends().includes(name));
     const freeSlots = slotCount() / 2 - friends().length - namesOf(people.awake).length;
     const asleep = [...people.sleepers, ...people.passersBy.filter(isPersonalityKnown)];
     return namesOf(asleep).slice(0, Math.max(0, freeSlots));
   });
-  const { cast, neighbour, isActing } = createScenePlayer({
+  const { cast, neighbour, isActing, isGone } = createScenePlayer({
     page: usePage(),
     activities: () => view.activities,
-    isBlocked: (name) => isBlockedName(view, name),
     returnedAtMs: () => absence[0]()?.returnedAtMs,
     names,
     stage: () => ({
@@ -169,6 +166,10 @@ export const Scene = (props: SceneProps) => {
       durationMs: habitDurationMs,
       play: startHabit,
     },
+  });
+  createEffect(() => {
+    if (lastScene().some(isGone)) setLastScene(latestNews(view.activities));
+    if (lastSceneAboutMe().some(isGone)) setLastSceneAboutMe(latestNews(view.activities));
   });
   const onHill = createMemo(() => cast().map(({ name }) => name));
   const isOnline = (name: string): boolean => {

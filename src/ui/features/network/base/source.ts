@@ -7,10 +7,10 @@ import type { ActivityOf } from "../../../../app/activity/activity.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import type { NaraView } from "../../../../app/view/view-parts.ts";
 import type { Cancel } from "../../../../nara/base/ports.ts";
-import type { NaraClient } from "../../../connection/nara-client.ts";
+import type { QuerySource } from "../../../context/query.ts";
 
 /** The nara that is being watched. */
-export interface NetworkSource extends Pick<NaraClient, "request"> {
+export interface NetworkSource extends QuerySource {
   /** A Solid store. */
   readonly view: Pick<
     NaraView,

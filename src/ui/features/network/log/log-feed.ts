@@ -13,7 +13,13 @@ import type { EventQuery, RecalledPage } from "../../../../app/view/view.ts";
 import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
 import type { TracedMessage, TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import type { ShownResult } from "../../../connection/nara-client.ts";
-import { type LogItem, type TracedDrop, toDroppedItem, toRecalledItem } from "./log-items.ts";
+import {
+  type LogItem,
+  narasOf,
+  type TracedDrop,
+  toDroppedItem,
+  toRecalledItem,
+} from "./log-items.ts";
 
 export interface LogState {
   /** Newest first. */
@@ -46,6 +52,8 @@ export interface LogFeed {
   record(batch: TraceBatch): void;
   /** Reports that entries of the trace were missed. */
   invalidate(): void;
+  /** Removes the items that mention these naras, even if the list is held, and reloads later. */
+  forget(names: ReadonlySet<string>): void;
   /** Updates the list or, if it is held, only the number of new items. Call it periodically. */
   tick(): Promise<void>;
   /** Returns a recent drop or message, whether or not it matches the filter. */
@@ -230,6 +238,16 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     },
     invalidate() {
       isStale = true;
+    },
+    forget(names) {
+      const isAboutOthers = (item: LogItem) => !narasOf(item).some((name) => names.has(name));
+      for (const items of [stored, changes, drops.ignored, drops.rejected])
+        for (const item of [...items.values()])
+          if (item !== undefined && !isAboutOthers(item)) items.delete(item.key);
+      for (const [kind, items] of messages) messages.set(kind, items.filter(isAboutOthers));
+      listedUnstored = listedUnstored.filter(isAboutOthers);
+      isStale = true;
+      if (state.loaded !== "nothing") publishItems();
     },
     async tick() {
       cooldownTicks -= 1;

@@ -1,4 +1,5 @@
 /** The items of the event log. */
+import { namesOf } from "../../../../app/activity/activity.ts";
 import type { RecalledEvent } from "../../../../app/services/recall/event-filter.ts";
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { DropReason } from "../../../../nara/base/drops.ts";
@@ -76,3 +77,7 @@ export function toDroppedItem(drop: TracedDrop): DroppedItem | undefined {
 
 /** Returns the id of the event to which an item's key refers. */
 export const eventIdOf = (key: string): string => key.replace(/\..*/, "");
+
+/** Returns the naras that an item mentions, starting with its author. */
+export const narasOf = (item: LogItem): readonly string[] =>
+  item.event ? namesOf(item.event) : [item.message.peer ?? []].flat();

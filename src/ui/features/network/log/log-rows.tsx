@@ -17,7 +17,7 @@ import { dayMs } from "../../../context/time.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { PanelProps } from "../base/source.ts";
 import type { Group } from "./log-groups.ts";
-import type { LogItem } from "./log-items.ts";
+import { type LogItem, narasOf } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
 import {
   describeEffect,
@@ -260,10 +260,6 @@ const RowTime = (props: { readonly atMs: number }) => {
     </Time>
   );
 };
-
-/** Returns the naras that an item mentions, starting with its author. */
-const narasOf = (item: LogItem): readonly string[] =>
-  item.event ? namesOf(item.event) : [item.message.peer ?? []].flat();
 
 const senderOf = ({ item, wording }: ItemProps): string | undefined =>
   item.outcome === "sent" ? wording.me.name : narasOf(item)[0];

@@ -14,17 +14,12 @@ import { createFeedback } from "../../../components/feedback.tsx";
 import { Dialog } from "../../../components/layout.tsx";
 import { Prose } from "../../../components/nara-name.tsx";
 import { isCutOff, isFriendAwake } from "../../../connection/connection-status.ts";
-import {
-  relationTo,
-  subjectOf,
-  useFriendName,
-  useSubject,
-} from "../../../contacts/friend-names.ts";
+import { subjectOf, useFriendName, useSubject } from "../../../contacts/friend-names.ts";
 import { useTexts } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { daysBetween } from "../../../context/time.ts";
 import { Link } from "../../../navigation/navigation.tsx";
-import { UnreachableNotice } from "../../moderation/moderation.tsx";
+import { BlockedSheet, DeletedNotice } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";
 
@@ -47,7 +42,7 @@ export const Conversation = (props: { readonly subject: string }) => {
 const ConversationDialog = (props: { readonly subject: string }) => {
   const { names } = usePage();
   const texts = useTexts("letters");
-  const { name, friend } = useSubject(() => props.subject);
+  const { name, friend, blocked } = useSubject(() => props.subject);
   const profileSubject = (): string => {
     const found = friend();
     return found ? subjectOf(found) : props.subject;
@@ -59,7 +54,7 @@ const ConversationDialog = (props: { readonly subject: string }) => {
       </Show>
     </Link>
   );
-  return (
+  const Letters = () => (
     <Dialog id="letters" class="conversation" title={title}>
       <Show
         when={friend()?.key}
@@ -70,6 +65,11 @@ const ConversationDialog = (props: { readonly subject: string }) => {
       </Show>
     </Dialog>
   );
+  return (
+    <Show when={blocked()} fallback={<Letters />}>
+      {(nara) => <BlockedSheet nara={nara()} />}
+    </Show>
+  );
 };
 
 const FriendHeading = (props: { readonly friend: FriendView }) => {
@@ -79,7 +79,7 @@ const FriendHeading = (props: { readonly friend: FriendView }) => {
   const { relations } = useTexts("friendship");
   const isAwake = (): boolean => isFriendAwake(client.view, props.friend);
   const presence = (): string | undefined => {
-    if (relationTo(client.view, props.friend.key) === "deleted") return relations.deleted;
+    if (props.friend.standing === "deleted") return relations.deleted;
     if (isCutOff(client.view)) return undefined;
     if (isAwake()) return texts.awake;
     const nara = client.view.neighbours.find(({ publicKey }) => publicKey === props.friend.key);
@@ -124,8 +124,8 @@ const Exchange = (props: { readonly friend: FriendView }) => {
         </p>
       </Show>
       <Show
-        when={relationTo(view, props.friend.key) === "friend"}
-        fallback={<UnreachableNotice nara={props.friend} />}
+        when={props.friend.standing !== "deleted"}
+        fallback={<DeletedNotice friend={props.friend} />}
       >
         <Composer friend={props.friend} onSent={() => scroller.scrollTo({ top: 0 })} />
       </Show>

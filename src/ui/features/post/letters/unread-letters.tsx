@@ -11,11 +11,11 @@ import { usePage } from "../../../context/page-context.ts";
 import { Link } from "../../../navigation/navigation.tsx";
 
 /** Returns whether a friend has started a game, and waits for the user's move. */
-export const hasChallenge = ({ game, isBlocked }: FriendView): boolean =>
-  game?.state === "my turn" && !isBlocked;
+export const hasChallenge = ({ game, standing }: FriendView): boolean =>
+  game?.state === "my turn" && standing !== "deleted";
 
 export function countWaiting(friends: readonly FriendView[]) {
-  const letters = friends.reduce((sum, one) => sum + (one.isBlocked ? 0 : one.unreadLetters), 0);
+  const letters = friends.reduce((sum, one) => sum + one.unreadLetters, 0);
   const challenges = friends.filter(hasChallenge).length;
   return { letters, challenges, total: letters + challenges };
 }
@@ -62,7 +62,7 @@ export const byLatestLetter = (friends: readonly FriendView[]): readonly FriendV
  * other friends are listed in the diary.
  */
 export const writerOnCard = ({ all }: FriendsView): FriendView | undefined =>
-  byLatestLetter(all).find(({ unreadLetters, isBlocked }) => unreadLetters > 0 && !isBlocked);
+  byLatestLetter(all).find(({ unreadLetters }) => unreadLetters > 0);
 
 export const LetterCard = () => {
   const { view } = usePage().client;
