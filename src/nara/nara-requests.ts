@@ -73,7 +73,10 @@ export function createNaraRequests(
     keyring,
     ledger,
     lives: runtime.lives,
-    clout: projections.clout,
+    clout: {
+      scores: (atS) =>
+        new Map([...projections.clout.scores(atS)].filter(([name]) => !runtime.isBlocked(name))),
+    },
     extraEndpoints,
     ingestion,
     serviceKinds: runtime.serviceKinds,
@@ -92,7 +95,8 @@ export function createNaraRequests(
       // A nara that relies on bootstrap peers would only repeat their summaries.
       if (!trust.policy().reconstructsLives && trust.tierOf(me.name) !== "bootstrap") return [];
       return listAcquaintances(runtime).filter(
-        ({ name }) => history.isChecked(name) && !lives.needsSummary(name),
+        ({ name }) =>
+          history.isChecked(name) && !lives.needsSummary(name) && !runtime.isBlocked(name),
       );
     },
     onLivenessEvidence: presence.recordMeshContact,

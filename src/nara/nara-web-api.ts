@@ -6,30 +6,30 @@ import { presenceService } from "./services/presence/presence.ts";
 import { stashService } from "./services/stash/stash.ts";
 import type { WebApiDeps } from "./web-api/route.ts";
 import { createWebApi } from "./web-api/web-api.ts";
+import { withoutWithdrawn } from "./web-api/without-withdrawn.ts";
 
 export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const { ports, runtime, settings, workBudget } = nara;
-  const { keyring, ledger, projections } = runtime;
+  const { keyring, ledger, lives, projections } = runtime;
   const postcards = runtime.apiOf(postcardsService);
   const stash = runtime.apiOf(stashService);
   const presence = runtime.apiOf(presenceService);
+  const { neighbour, neighbours } = presence;
+  const state = { ledger, projections, lives, neighbour, neighbours, journeys: postcards.home };
+  const isWithdrawn = (name: string): boolean =>
+    runtime.isBlocked(name) || (ports.erasures?.has(name) ?? false);
   const deps: WebApiDeps = {
     ...ports,
     logger: createLogger(ports.log, "web-api"),
     workBudget,
     me: runtime.me,
     keyring,
-    ledger,
-    projections,
-    lives: runtime.lives,
+    ...(ports.isBlocked ? withoutWithdrawn(state, isWithdrawn) : state),
     tierOf: runtime.trust.tierOf,
     status: () => presence.own.status(),
     life: () => presence.own.life(),
     barrio: () => presence.own.barrio(),
     barrioOf: (neighbour) => presence.own.barrioOf(neighbour),
-    neighbour: presence.neighbour,
-    neighbours: presence.neighbours,
-    journeys: postcards.home,
     get startJourney() {
       return settings.preferences.readOnly ? undefined : postcards.send;
     },

@@ -34,6 +34,7 @@ import { loadBuiltPage } from "../relay/web/static-pages.ts";
 import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { openBlocklist } from "./access/blocklist.ts";
+import { openWithdrawals } from "./access/withdrawals.ts";
 import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
@@ -137,6 +138,8 @@ async function startComponents(
   // Access control and rate limits.
   const blocklist = unwrapOrThrow(await openBlocklist({ ...context, store, bus }, options));
   atStop(blocklist.stop);
+  const withdrawals = openWithdrawals({ clock, blocklist, erasures });
+  atStop(withdrawals.stop);
   const trustedProxies = options.trustProxy;
   const clientIps = createClientIps({ ...context, blocklist, trustedProxies });
   atStop(clientIps.closeAll);
@@ -197,6 +200,7 @@ async function startComponents(
   const api = createApi({
     ...shared,
     capabilities,
+    withdrawals,
     rejectsFriendRequests: options.strangers === "hidden",
     ownerOf: names.ownerOf,
     villageOf: assignments.assignedVillageOf,
@@ -219,7 +223,11 @@ async function startComponents(
       recentGuests,
       relay: createResidentRelay({ ...shared, relay, otherRelays, identities }),
       createResident: (identity, ports, memory) =>
-        createResident(identity, { ...ports, onRequestError }, memory),
+        createResident(
+          identity,
+          { ...ports, onRequestError, isBlocked: blocklist.hasNara },
+          memory,
+        ),
     }),
   );
 
@@ -259,6 +267,7 @@ async function startComponents(
       ...shared,
       pats,
       villages,
+      withdrawals,
       recentGuests,
       findNara: async (name) => (blocklist.hasNara(name) ? undefined : appearances.find(name)),
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,

@@ -1,6 +1,6 @@
 /**
  * The requests between a nara and its relay (docs/reference/tunnel.md §5): the directory of naras,
- * the last will, the server API and the new-mail notification.
+ * the last will, the server API and the server's notifications.
  *
  * The relay is the server component that forwards mesh requests between naras. A nara connects to
  * it by a WebSocket, the tunnel. The requests in this module are not forwarded.
@@ -93,14 +93,18 @@ export function parseApiSequence({ method, authority, target }: RequestHead): nu
 
 /** The relay never forwards this header, so other naras cannot forge a notification. */
 const notificationHeader = "x-server-notification";
-export const mailNotificationHead: RequestHead = {
+const notificationHead = (target: string, topic: string): RequestHead => ({
   method: "POST",
   authority: relayAuthority,
-  target: "/new-mail",
-  fields: [[notificationHeader, "mail"]],
-};
-export const isMailNotification = ({ fields }: RequestHead): boolean =>
-  fields.some(([name, value]) => name === notificationHeader && value === "mail");
+  target,
+  fields: [[notificationHeader, topic]],
+});
+export const mailNotificationHead = notificationHead("/new-mail", "mail");
+/** The body is JSON: the changed fingerprints, or "all" (app/base/withdrawals.ts). */
+export const withdrawalsNotificationHead = notificationHead("/withdrawals", "withdrawals");
+/** Returns what a notification is about, or undefined for any other request. */
+export const notificationTopicOf = ({ fields }: RequestHead): string | undefined =>
+  fields.find(([name]) => name === notificationHeader)?.[1];
 /**
  * The response statuses with which a nara tells the relay whether its page has the user's focus,
  * after a new-mail notification.

@@ -36,6 +36,7 @@ export interface JoinOptions {
   readonly seed?: string;
   readonly plaza?: Plaza;
   readonly erasures?: ErasedNaras;
+  readonly isBlocked?: (...namesOrKeys: readonly string[]) => boolean;
   readonly meshIp?: string;
   readonly memory?: MemoryProfile;
   readonly transport?: TransportChoice;
@@ -142,6 +143,7 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
         clockSkewMs = 0,
         onLog,
         erasures,
+        isBlocked,
         ...naraOptions
       }: JoinOptions = options ?? {};
       const ports = createPorts(device, meshIp);
@@ -155,6 +157,7 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
             clock: { ...clock, nowNs: () => clock.nowNs() + BigInt(clockSkewMs) * 1_000_000n },
             crypto: verifyMs === 0 ? crypto : withDelayedVerify(crypto, clock, verifyMs),
             ...(erasures && { erasures }),
+            ...(isBlocked && { isBlocked }),
             plaza: {
               ...plaza,
               connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),

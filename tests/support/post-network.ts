@@ -47,7 +47,11 @@ export async function startPostNetwork(
     publicKey: keyOf(name),
   }));
   const residents = bootstrapPeers.map(({ name }, index) =>
-    network.join(name, { meshIp: `100.64.0.${index + 1}`, bootstrapPeers }),
+    network.join(name, {
+      meshIp: `100.64.0.${index + 1}`,
+      bootstrapPeers,
+      ...(options.blocklist && { isBlocked: options.blocklist.hasNara }),
+    }),
   );
   await clock.pass({ seconds: 10 });
   const devices = new Map<string, DeviceStore>();

@@ -10,10 +10,12 @@ import {
   apiMethods,
   type ServerApi,
 } from "../../app/base/server-api.ts";
+import { type ChangedFingerprints, fingerprintsSchema } from "../../app/base/withdrawals.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import {
   type ApiCipher,
   apiRequestHead,
@@ -50,6 +52,7 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
   const linkChanges = createListeners<void>();
   const stateChanges = createListeners<void>();
   const newMail = createListeners<void>();
+  const withdrawals = createListeners<ChangedFingerprints>();
   let link: Link = { state: "disconnected" };
   let isFocused = false;
 
@@ -97,6 +100,7 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
       request,
       onStateChange: stateChanges.add,
       onMail: newMail.add,
+      onWithdrawals: withdrawals.add,
       setFocused(focused) {
         isFocused = focused;
       },
@@ -112,8 +116,10 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
       else setLink({ state: seed && sessionKey ? "disconnected" : "unsupported" });
     },
     onClosed: (closed: Closed) => setLink({ state: closed }),
-    handleMailNotification(): TunnelResponse {
-      newMail.notify();
+    handleNotification(topic: string, body: Uint8Array): TunnelResponse {
+      if (topic === "mail") newMail.notify();
+      if (topic === "withdrawals")
+        withdrawals.notify(parseJsonAs(fingerprintsSchema, fromUtf8(body)) ?? "all");
       const status = isFocused ? focusStatus.focused : focusStatus.away;
       return { head: { status, fields: [] }, body: new Uint8Array() };
     },

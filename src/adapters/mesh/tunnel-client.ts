@@ -61,9 +61,9 @@ import {
 } from "../../tunnel/handshake.ts";
 import {
   directoryTarget,
-  isMailNotification,
   lastWillPath,
   maxDirectoryBytes,
+  notificationTopicOf,
   ownersTarget,
   parseDirectory,
   relayAuthority,
@@ -184,7 +184,8 @@ export function createTunnelClient(
   let closeTunnel: (reason: string) => void = () => {};
 
   const serve: SendRequest = async (head, body) => {
-    if (isMailNotification(head)) return ok(api.handleMailNotification());
+    const topic = notificationTopicOf(head);
+    if (topic !== undefined) return ok(api.handleNotification(topic, body));
     const handler = serving.handler();
     if (handler === undefined) return err("failed");
     return ok(toCallResponse(await handler(toMeshRequest(head, body))));

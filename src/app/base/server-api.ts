@@ -17,6 +17,7 @@ import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { keySchema, wholeNumber } from "../../nara/base/schemas.ts";
 import { quietHoursSchema, signedMailSchema, timeSchema, tokenSchema } from "./schemas.ts";
+import { type ChangedFingerprints, fingerprintsSchema, withdrawalsSchema } from "./withdrawals.ts";
 
 export const apiLimits = {
   /**
@@ -290,6 +291,11 @@ export const apiMethods = {
     params: names,
     result: v.array(orUnreadable(remotePresenceSchema)),
   },
+  /** Returns which of these names and keys are blocked or deleted (withdrawals.ts). */
+  "directory.withdrawals": {
+    params: v.object({ fingerprints: fingerprintsSchema }),
+    result: withdrawalsSchema,
+  },
 };
 
 export type ApiMethod = keyof typeof apiMethods;
@@ -336,6 +342,8 @@ export interface ServerApi {
   ): Promise<Result<ApiResult<Method>, ApiError>>;
   /** Calls `listener` when the server reports new mail. */
   onMail(listener: () => void): () => void;
+  /** Calls `listener` when the server reports that naras have been deleted, blocked or unblocked. */
+  onWithdrawals(listener: (changed: ChangedFingerprints) => void): () => void;
   /**
    * Tells the server whether the user is looking at the app, which suppresses push notifications
    * for new mail. Initially false.
@@ -349,5 +357,6 @@ export const noServer: ServerApi = {
   onStateChange: () => () => {},
   request: async () => ({ ok: false, error: "unsupported" }),
   onMail: () => () => {},
+  onWithdrawals: () => () => {},
   setFocused: () => {},
 };

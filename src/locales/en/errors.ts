@@ -86,6 +86,7 @@ export const errors = {
   "report-quota": "The server can't take any more reports today. Try again tomorrow.",
   "report-unsupported": "This site doesn't take reports.",
   "report-invalid": "This item can no longer be reported.",
+  "blocked-recipient": "The operator of this server has blocked this nara.",
   "erased-recipient": ({ nara }: Named) => phrase`${nara} has been deleted.`,
   "too-many-friend-requests": ({ nara }: Named) =>
     phrase`${nara} has too many friend requests waiting. Try again later, or send an invitation link.`,

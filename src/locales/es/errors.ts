@@ -68,6 +68,7 @@ export const errors: typeof english.errors = {
   "report-quota": "El servidor no admite más denuncias por hoy. Inténtalo mañana.",
   "report-unsupported": "Este sitio no admite denuncias.",
   "report-invalid": "Ya no se puede denunciar este contenido.",
+  "blocked-recipient": "Quien administra este servidor ha bloqueado a este nara.",
   "erased-recipient": ({ nara }) => phrase`Se ha eliminado a ${nara}.`,
   "too-many-friend-requests": ({ nara }) =>
     phrase`${nara} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,

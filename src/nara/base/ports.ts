@@ -241,6 +241,11 @@ export interface Ports {
   readonly sharing?: Sharing;
   /** Present only for the residents of a server. */
   readonly erasures?: ErasedNaras;
+  /**
+   * Returns whether the operator has blocked any of these names or keys. Present only for residents,
+   * which store what concerns a blocked nara for an unblock, but pass none of it on.
+   */
+  readonly isBlocked?: (...namesOrKeys: readonly string[]) => boolean;
   /** Present only for the residents of a server. */
   readonly findAppearances?: FindAppearances;
   /** Receives each exception that has failed a request. Peers can repeat such a request at will. */

@@ -6,12 +6,14 @@
  * "Hearsay" is an event that is stored without its author's signature. The peers that passed it on
  * are its "vouchers".
  */
+
 import { isTrustedTier } from "../base/tiers.ts";
 import { criticalImportance } from "../events/observation.ts";
 import {
   type EventKindName,
   eventKinds,
   isAlwaysSampled,
+  namesIn,
   oldestFirst,
   priorityOf,
   type SyncEvent,
@@ -60,6 +62,8 @@ export interface EventStore {
    *
    * Service events are withheld too, because they go only to naras that ask for their kind.
    */
+  mayExportAt(slot: number): boolean;
+  /** Like `mayExportAt`, but false while the event mentions a blocked nara. */
   mayShareAt(slot: number): boolean;
   /**
    * Replaces the vouchers of a hearsay event. The new list must include all previous vouchers.
@@ -108,7 +112,7 @@ export interface EventStore {
 export const provenTrust: EventTrust = { proof: "proven", vouchers: [] };
 
 export function createEventStore(naras: KnownNaras): EventStore {
-  const { tierOf = trustAll } = naras;
+  const { tierOf = trustAll, isBlocked } = naras;
   const events: (SyncEvent | undefined)[] = [];
   const freeSlots: number[] = [];
   const vouchers = new Map<number, readonly string[]>();
@@ -136,11 +140,14 @@ export function createEventStore(naras: KnownNaras): EventStore {
     return names === undefined ? provenTrust : { proof: "vouched", vouchers: names };
   };
 
-  const mayShareAt = (slot: number): boolean => {
+  const mayExportAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
     if (vouchers.has(slot) || kind === "service") return false;
     return kind !== "observation" || isTrustedTier(tierOf(emitter));
   };
+
+  const mayShareAt = (slot: number): boolean =>
+    mayExportAt(slot) && !(isBlocked && namesIn(eventAt(slot)).some(isBlocked));
 
   const setVouchers = (slot: number, names: readonly string[]): void => {
     vouchers.set(slot, names);
@@ -215,6 +222,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     },
     eventAt,
     trustAt,
+    mayExportAt,
     mayShareAt,
     setVouchers,
     authorKeyOf: authorKeys.keyOf,

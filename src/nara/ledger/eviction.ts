@@ -48,6 +48,7 @@ export interface KnownNaras {
   /** Returns whether the named nara's key is known. */
   readonly isKnown?: ((name: string) => boolean) | undefined;
   readonly tierOf?: TierOf | undefined;
+  readonly isBlocked?: ((name: string) => boolean) | undefined;
   /** Returns the whole days between a nara's first and latest appearance. */
   readonly daysKnownOf?: ((name: string) => number) | undefined;
 }

@@ -28,6 +28,7 @@ import {
   type EventKindName,
   isSigned,
   mentionsOf,
+  namesIn,
   retentionOf,
   type SyncEvent,
   type SyncEventOf,
@@ -185,6 +186,13 @@ export interface Ledger {
   memoryTierOf(event: SyncEvent, trust: EventTrust): MemoryTier;
   /** Returns whether a stored event may be forwarded to any peer. A service event may not. */
   mayShare(event: SyncEvent): boolean;
+  /**
+   * Like `mayShare`, but regardless of blocks: for copies, which must be whole after an unblock, and
+   * for the reports from which Go naras learn that a blocked nara has left.
+   */
+  mayExport(event: SyncEvent): boolean;
+  /** Returns whether an event mentions a nara that the operator has blocked. */
+  isWithheld(event: SyncEvent): boolean;
   events(): readonly SyncEvent[];
   /** Iterates over the events from a sequence number on. The ledger must not change meanwhile. */
   arrivalsFrom(sequence: number): Iterable<SequencedEvent>;
@@ -475,6 +483,8 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     isTrusted: (id) => readById(id, isTrustedAt) ?? false,
     memoryTierOf: store.memoryTierOf,
     mayShare: ({ id }) => readById(id, store.mayShareAt) ?? false,
+    mayExport: ({ id }) => readById(id, store.mayExportAt) ?? false,
+    isWithheld: (event) => naras.isBlocked !== undefined && namesIn(event).some(naras.isBlocked),
     events: store.events,
     arrivalsFrom: store.arrivalsFrom,
     nextSequence: store.nextSequence,

@@ -27,9 +27,9 @@ export function provenOnly(ledger: FactReader & Pick<Ledger, "trustOf">): FactRe
  * Go nara would import them without verification.
  */
 export const exportableEvents = (
-  ledger: Pick<Ledger, "events" | "mayShare">,
+  ledger: Pick<Ledger, "events" | "mayExport">,
 ): readonly SyncEvent[] =>
-  ledger.events().filter((event) => event.kind !== "checkpoint" || ledger.mayShare(event));
+  ledger.events().filter((event) => event.kind !== "checkpoint" || ledger.mayExport(event));
 
 export const latestCheckpointOf = (
   ledger: FactReader,

@@ -30,7 +30,7 @@ import { createTrace, type Trace, type TracedOrigin } from "./trace.ts";
 
 export interface NetworkStateDeps {
   readonly me: Self;
-  readonly ports: Pick<Ports, "clock" | "mesh" | "erasures">;
+  readonly ports: Pick<Ports, "clock" | "mesh" | "erasures" | "isBlocked">;
   /**
    * The soul and personality of this nara, which determine the clout that it assigns and the events
    * that it stores.
@@ -71,6 +71,8 @@ export interface NetworkState {
   readonly projections: Projections;
   readonly drops: DropCounters;
   readonly tracer: Trace;
+  /** Returns whether the operator has blocked a nara. Only residents know that. */
+  isBlocked(name: string): boolean;
   /** Counts and traces a dropped event. */
   dropEvent(reason: DropReason, event: SyncEvent, origin: TracedOrigin): void;
   /**
@@ -97,7 +99,10 @@ export function createNetworkState(
   // Events may outlive their author's pin.
   const formerKeyOf = (name: string) => ledger.authorKeyOf(name);
   const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, formerKeyOf, log });
+  const isBlocked = (name: string): boolean =>
+    ports.isBlocked?.(name, keyring.keyOf(name) ?? formerKeyOf(name) ?? name) ?? false;
   const ledger: Ledger = createLedger({
+    isBlocked: ports.isBlocked && isBlocked,
     capacity: settings.memory.maxEvents,
     keyOf: keyring.keyOf,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
@@ -189,6 +194,7 @@ export function createNetworkState(
     projections: createProjections(ledger, identity, trust),
     drops,
     tracer,
+    isBlocked,
     dropEvent(reason, event, origin) {
       drops.count(reason);
       // Most events are dropped before they are verified, but not those in `ignoredEvents`.

@@ -60,6 +60,7 @@ type ExposedNetworkState = Pick<
   | "drops"
   | "tracer"
   | "dropEvent"
+  | "isBlocked"
 >;
 
 /** The services of one nara, their connections, and what the nara knows about the network. */
@@ -188,6 +189,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     keyring,
     neighbourStore,
     trust: networkState.trust,
+    isBlocked: networkState.isBlocked,
     lives: networkState.lives,
     offlineTracker: networkState.offlineTracker,
     ledger: networkState.ledger,

@@ -265,6 +265,7 @@ type SharedNetworkState = Pick<
   | "lives"
   | "neighbourStore"
   | "offlineTracker"
+  | "isBlocked"
   | "drops"
 >;
 

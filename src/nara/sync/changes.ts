@@ -72,7 +72,10 @@ export const changesResponse = struct({
 export type ChangesResponse = ValueOf<typeof changesResponse>;
 
 export interface ChangesSource {
-  readonly ledger: Pick<Ledger, "arrivalsFrom" | "nextSequence" | "newest" | "mayShare">;
+  readonly ledger: Pick<
+    Ledger,
+    "arrivalsFrom" | "nextSequence" | "newest" | "mayShare" | "isWithheld"
+  >;
   /** When this nara started, in Unix nanoseconds. */
   readonly epoch: bigint;
   /**
@@ -99,7 +102,9 @@ export function listChanges(
     return result;
   };
   const isListed = (event: SyncEvent): boolean =>
-    event.kind === "service" ? labels.has(labelOf(event.payload)) : isListedBuiltIn(event);
+    event.kind === "service"
+      ? labels.has(labelOf(event.payload)) && !ledger.isWithheld(event)
+      : isListedBuiltIn(event);
   const isListedBuiltIn = (event: SyncEvent): boolean =>
     kinds.has(event.kind) &&
     (event.kind !== "social" || (isInteraction(event) && event.tsNs >= request.since_time)) &&

@@ -146,7 +146,11 @@ export function eventsForRequest(
       // The requester has learnt the id of a service event by naming its kind to the changes feed.
       return [...new Set(request.ids)]
         .flatMap((id) => ledger.get(id) ?? [])
-        .filter((event) => (event.kind === "service" ? request.unfiltered : isIncluded(event)));
+        .filter((event) =>
+          event.kind === "service"
+            ? request.unfiltered && !ledger.isWithheld(event)
+            : isIncluded(event),
+        );
     case "greetings":
       return [...new Set(request.subjects)]
         .flatMap((name) => [ledger.targeting("hey-there", name), ledger.targeting("chau", name)])

@@ -32,6 +32,12 @@ const maxMessages = 10;
 
 export const unknownNameNotice = "The server does not know this name. Check the spelling.";
 
+export interface ServerBlocklist extends Blocklist {
+  /** Returns the blocked names and public keys. */
+  naras(): ReadonlySet<string>;
+  stop(): void;
+}
+
 interface BlocklistDeps {
   readonly store: Store;
   readonly bus: Bus;
@@ -53,7 +59,7 @@ interface FileOptions {
 export async function openBlocklist(
   { store, bus, clock, log }: BlocklistDeps,
   options: FileOptions & { readonly contact: string | undefined },
-): Promise<Result<Blocklist & { stop(): void }>> {
+): Promise<Result<ServerBlocklist>> {
   const initial = readBlocklistFile(options);
   if (!initial.ok) return initial;
   const warn = (text: string): void => log({ level: "warn", service: "blocklist", text });
@@ -132,6 +138,7 @@ export async function openBlocklist(
   return ok({
     hasNara: (...namesOrKeys: readonly string[]) =>
       namesOrKeys.some((nameOrKey) => naras.has(nameOrKey)),
+    naras: () => naras,
     hasAddress: (address: string) => isInRanges(address, ranges),
     reason: blockedReason(options.contact),
     onChange: changes.add,

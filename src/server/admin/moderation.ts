@@ -112,7 +112,7 @@ type StoredBlock = v.InferOutput<typeof blockSchema> & { readonly target: string
 
 export const blockCommand: AdminCommand = {
   operands: ["[TARGET]"],
-  help: "block a nara by name or public key, or a CIDR range; without TARGET, list all blocks",
+  help: "block and hide a nara by name or public key, or block a CIDR range; without TARGET, list all blocks",
   async run({ operands: [operand] }, { store, bus, clock, print }) {
     const table = store.table(tables.blocks);
     if (operand === undefined) {

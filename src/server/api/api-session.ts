@@ -1,4 +1,4 @@
-/** Carries the encrypted server API, and new-mail notifications, over a nara's tunnel. */
+/** Carries the encrypted server API, and the server's notifications, over a nara's tunnel. */
 
 import { createPublicKey, diffieHellman, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { ed25519 } from "@noble/curves/ed25519.js";
@@ -15,10 +15,12 @@ import {
   focusStatus,
   mailNotificationHead,
   maxApiBodyBytes,
+  withdrawalsNotificationHead,
 } from "../../tunnel/relay-requests.ts";
 import type { ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { DailyQuota } from "../store/capacity.ts";
+import { encodeJson } from "../store/store.ts";
 import type { Api } from "./api.ts";
 import type { ApiCaller } from "./handler.ts";
 
@@ -93,7 +95,16 @@ export function openApiSession(
 
   return {
     sessionKey: publicKey.export({ format: "der", type: "spki" }).subarray(-32),
-    attach: (send) => api.onMail(nara.publicKey, () => sendMailNotification(send)).cancel,
+    attach(send) {
+      const mail = api.onMail(nara.publicKey, () => sendMailNotification(send));
+      const stopWithdrawals = api.onWithdrawals((changed) =>
+        contain(() => send(withdrawalsNotificationHead, encodeJson(changed))),
+      );
+      return () => {
+        mail.cancel();
+        stopWithdrawals();
+      };
+    },
     async serve(sequence, body) {
       if (body.length > maxApiBodyBytes) return err("too large");
       const hold = clientIp.hold();

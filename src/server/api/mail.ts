@@ -8,6 +8,7 @@
  *   slot.
  * - Friend requests need no mailbox. They are stored under `RECIPIENT request SENDER ID`, so that a
  *   pending request does not entitle its sender to send mail.
+ * - Mail from a blocked nara stays stored, but is not delivered until an unblock.
  */
 
 import * as v from "valibot";
@@ -19,10 +20,12 @@ import {
   type Notice,
   type SendResult,
 } from "../../app/base/server-api.ts";
+import { memoize } from "../../nara/base/bounded-map.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
+import type { Blocklist } from "../../relay/admission/blocklist.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";
@@ -59,6 +62,8 @@ export interface UnseenMail {
   readonly notice: Notice;
   /** The rate limit of the sender's client IP. */
   readonly mayRequest: ApiCaller["mayRequest"];
+  /** Returns whether the sender has been blocked or erased by now. */
+  isSenderWithdrawn?(): boolean;
   /** Asks the recipient's nara whether a page has the focus by now. */
   isFocused?(): Promise<boolean>;
 }
@@ -72,6 +77,7 @@ export interface MailDeps extends SetAsideDeps {
   readonly renewRegistration: RenewRegistration;
   readonly rejectsFriendRequests?: boolean | undefined;
   readonly erasures: Pick<NaraSet, "hasKey">;
+  readonly blocklist: Pick<Blocklist, "hasNara">;
   /** Called for new mail unless the recipient's page has the focus. It must not reject. */
   readonly notify?: ((mail: UnseenMail) => Promise<unknown>) | undefined;
 }
@@ -181,9 +187,21 @@ export function createMailHandlers(
     );
   };
 
-  const announce = async (to: string, unseen: UnseenMail | undefined): Promise<void> => {
+  /** A block may name only the sender's name, which its own mailbox holds. */
+  const isFromBlocked = async (sender: string): Promise<boolean> => {
+    const mailbox = await mailboxes.get(sender).then(decodeMailbox).catch(ignoreStoreError);
+    return deps.blocklist.hasNara(sender, mailbox?.name ?? sender);
+  };
+
+  const announce = async (
+    { name, key }: VerifiedNara,
+    to: string,
+    unseen: UnseenMail | undefined,
+  ): Promise<void> => {
+    const isSenderWithdrawn = () => deps.blocklist.hasNara(name, key) || deps.erasures.hasKey(key);
     const isFocused = () => notifications.send(to);
-    if (!(await isFocused()) && unseen !== undefined) await deps.notify?.({ ...unseen, isFocused });
+    if (!(await isFocused()) && unseen !== undefined)
+      await deps.notify?.({ ...unseen, isFocused, isSenderWithdrawn });
   };
 
   const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<void> => {
@@ -250,7 +268,7 @@ export function createMailHandlers(
         if (result === "throttled") break;
         if (result !== "failed") results.push(result);
       }
-      for (const [to, unseen] of recipients) caller.waitUntil(announce(to, unseen));
+      for (const [to, unseen] of recipients) caller.waitUntil(announce(caller, to, unseen));
       return results.length === params.mails.length ? ok(results) : err("unavailable");
     },
 
@@ -266,7 +284,8 @@ export function createMailHandlers(
 
     async "invitation.read"({ name, ticket }, caller) {
       const key = await deps.ownerOf(name);
-      const stored = key === undefined ? undefined : await mailboxes.get(key);
+      const isHidden = key === undefined || deps.blocklist.hasNara(name, key);
+      const stored = isHidden ? undefined : await mailboxes.get(key);
       if (!caller.mayRequest(limits.cost.lookUp + costOf(stored))) return err("unavailable");
       const invitation = decodeMailbox(stored)?.mailbox.tickets.find(
         (candidate) => candidate.ticket === ticket && candidate.expires_ms > msOf(clock.nowNs()),
@@ -276,10 +295,11 @@ export function createMailHandlers(
 
     async "mail.fetch"({ skip }, { key: owner }) {
       const skipped = new Set(skip);
+      const isBlocked = memoize(limits.mail.mailbox, isFromBlocked);
       const page: ApiResult<"mail.fetch"> = [];
       for (const key of await mails.list(`${owner} `)) {
         const slot = key.slice(owner.length + 1);
-        if (skipped.has(slot)) continue;
+        if (skipped.has(slot) || (await isBlocked(slot.split(" ").at(-2) ?? ""))) continue;
         const item = await readMail(key).then(
           (mail) => mail && { slot, sealed: mail.sealed, receivedAtMs: mail.left_ms },
           setAside(deps, "mail", { unreadable: slot }),

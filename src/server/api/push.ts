@@ -68,7 +68,8 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
 
   const attempt = async ({ id, endpoint, mail }: PushDelivery): Promise<PushResult> => {
     const { to, from, notice, arrivedAtMs } = mail;
-    if ((await notified.get(id)) !== undefined) return { type: "suppressed" };
+    if ((await notified.get(id)) !== undefined || mail.isSenderWithdrawn?.())
+      return { type: "suppressed" };
     if (!mail.mayRequest(limits.cost.push))
       return { type: "transient", reason: "the sender's rate limit" };
     // The device may have unsubscribed since the last attempt.

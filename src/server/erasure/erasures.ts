@@ -24,6 +24,7 @@ import {
   createErasedSet,
   type ErasureRecords,
   type ErasureTarget,
+  fingerprintIn,
   type NaraSet,
   readErasureRecords,
   tombstoneSubject,
@@ -32,6 +33,10 @@ import {
 export interface Erasures extends NaraSet, ErasedNaras {
   /** The store that the rest of the server must use. It hides the data of erased naras. */
   readonly store: Store;
+  /** Returns whether the name or key with this fingerprint (app/base/withdrawals.ts) is erased. */
+  hasFingerprint(fingerprint: string): boolean;
+  /** Like `onChange`, with the fingerprints of the new tombstones. */
+  onErased(listener: (fingerprints: readonly string[]) => void): Cancel;
   /** Erases a nara, and charges its tombstones to `quota`. */
   erase(nara: ErasureTarget, quota?: DailyQuota): Promise<EraseResult>;
   /**
@@ -59,15 +64,19 @@ export async function openErasures(deps: ErasuresDeps): Promise<Erasures> {
   const { store, bus, clock, log } = deps;
   const tombstones = new Set<string>();
   const erased = createErasedSet(tombstones);
-  const changes = createListeners<void>();
+  const fingerprints = new Set<string>();
+  const changes = createListeners<readonly string[]>();
   const stopping = new AbortController();
   let isSweeping = false;
   let cancelReload: Cancel | undefined;
 
   const add = (keys: Iterable<string>): void => {
-    const sizeBefore = tombstones.size;
-    for (const key of keys) tombstones.add(key);
-    if (tombstones.size > sizeBefore) changes.notify();
+    const added = [...keys].filter((key) => !tombstones.has(key));
+    for (const key of added) {
+      tombstones.add(key);
+      fingerprints.add(fingerprintIn(key));
+    }
+    if (added.length > 0) changes.notify(added.map(fingerprintIn));
   };
 
   const sweep = async (records: ErasureRecords): Promise<void> => {
@@ -86,7 +95,11 @@ export async function openErasures(deps: ErasuresDeps): Promise<Erasures> {
     const earlier = [...tombstones];
     const records = await readErasureRecords(store);
     if (stopping.signal.aborted) return;
-    for (const key of earlier) if (!records.tombstones.has(key)) tombstones.delete(key);
+    for (const key of earlier) {
+      if (records.tombstones.has(key)) continue;
+      tombstones.delete(key);
+      fingerprints.delete(fingerprintIn(key));
+    }
     add(records.tombstones);
     if (!isSweeping) void sweep(records);
   };
@@ -115,7 +128,9 @@ export async function openErasures(deps: ErasuresDeps): Promise<Erasures> {
     ...erased,
     has: (name, publicKey) =>
       erased.hasName(name) || (publicKey !== undefined && erased.hasKey(publicKey)),
+    hasFingerprint: (fingerprint) => fingerprints.has(fingerprint),
     onChange: changes.add,
+    onErased: changes.add,
     store: createFilteredStore(store, tombstones),
     erase: (nara, quota) => eraseNara(deps, nara, quota),
     complete: (nara) => deleteOwnEntries(store, nara, erased),

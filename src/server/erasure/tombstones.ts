@@ -12,6 +12,7 @@
  */
 
 import { sha256Hex } from "#sha256";
+import { fingerprintLength } from "../../app/base/withdrawals.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -47,6 +48,10 @@ export const tombstoneSubject = "erasures";
 
 const nameTombstone = (name: string): string => `name ${sha256Hex(name)}`;
 const keyTombstone = (publicKey: string): string => `key ${sha256Hex(publicKey)}`;
+
+/** Returns the fingerprint of the name or key that a tombstone stands for. */
+export const fingerprintIn = (tombstone: string): string =>
+  tombstone.slice(tombstone.indexOf(" ") + 1).slice(0, fingerprintLength);
 
 export const tombstonesOf = ({ name, publicKey }: ErasureTarget): readonly string[] =>
   publicKey === undefined ? [nameTombstone(name)] : [nameTombstone(name), keyTombstone(publicKey)];

@@ -327,7 +327,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     // A resident that was restored during a shutdown has not started, but holds stored events.
     for (const { dumpEvents, runtime } of new Set([...residents, ...restored])) {
       for (const event of dumpEvents())
-        if (!byId.has(event.id) && (event.kind === "service" || runtime.ledger.mayShare(event)))
+        if (!byId.has(event.id) && (event.kind === "service" || runtime.ledger.mayExport(event)))
           byId.set(event.id, event);
       await clock.yieldToEventLoop();
     }

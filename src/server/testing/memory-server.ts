@@ -3,8 +3,10 @@
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto } from "../../adapters/crypto/server-crypto.ts";
 import type { ServerApi } from "../../app/base/server-api.ts";
+import type { ChangedFingerprints } from "../../app/base/withdrawals.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { err } from "../../nara/base/result.ts";
+import { emptyBlocklist } from "../../relay/admission/blocklist.ts";
 import { allCapabilities } from "../../shared/capabilities.ts";
 import { createAwaitedCrypto } from "../../simulation/awaited-crypto.ts";
 import type { VirtualClock } from "../../simulation/virtual-clock.ts";
@@ -52,6 +54,8 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
       hasKey: () => false,
       erase: (nara, quota) => eraseNara({ store, bus, clock }, nara, quota),
     },
+    blocklist: emptyBlocklist,
+    withdrawals: { find: () => ({ blocked: [], deleted: [] }), onChange: () => () => {} },
     takePats: async () => 0,
     ...options,
   });
@@ -71,12 +75,14 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
   ): MemoryConnection {
     const { name, key, quota = createDailyQuota(clock) } = nara;
     const [changes, newMail] = [createListeners<void>(), createListeners<void>()];
-    let session: { caller: ApiCaller; mail: BusSubscription } | undefined;
+    const withdrawals = createListeners<ChangedFingerprints>();
+    let session: { caller: ApiCaller; mail: BusSubscription; stopWithdrawals(): void } | undefined;
     let isFocused = false;
     return {
       state: () => (session ? "connected" : "disconnected"),
       onStateChange: changes.add,
       onMail: newMail.add,
+      onWithdrawals: withdrawals.add,
       setFocused(focused) {
         isFocused = focused;
       },
@@ -95,12 +101,14 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
             newMail.notify();
             return isFocused;
           }),
+          stopWithdrawals: api.onWithdrawals(withdrawals.notify),
         };
         changes.notify();
       },
       disconnect() {
         if (session === undefined) return;
         session.mail.cancel();
+        session.stopWithdrawals();
         session = undefined;
         changes.notify();
       },

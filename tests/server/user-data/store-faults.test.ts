@@ -224,6 +224,7 @@ const requests: { readonly [Method in ApiMethod]: AtLeastOne<ApiParams<Method>> 
   "report.send": [reportOf("ruder")],
   "directory.owners": [{ names: ["bob", "nobody"] }],
   "directory.presence": [{ names: ["bob", "nobody"] }],
+  "directory.withdrawals": [{ fingerprints: ["ab".repeat(8)] }],
 };
 
 test.for(Object.keys(requests) as ApiMethod[])("%s is correct or unavailable", async (method) => {

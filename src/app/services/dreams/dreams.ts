@@ -26,6 +26,7 @@ import { messages } from "../friends/conversations.ts";
 import { albumItems } from "../user-data/album.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
 import { plantDays } from "../user-data/plant.ts";
+import { withdrawalsService } from "../withdrawals.ts";
 import {
   type Companion,
   companionSchema,
@@ -79,8 +80,9 @@ export const dreamsService = builtInService({
     sync: deviceSyncService,
     userData: userDataService,
     ports: appPorts,
+    withdrawals: withdrawalsService,
   },
-  setup(nara, { presence, sync, userData, ports }) {
+  setup(nara, { presence, sync, userData, ports, withdrawals }) {
     const { me, personality } = nara;
     const { server } = ports;
     /** The day of the current visit. */
@@ -95,6 +97,12 @@ export const dreamsService = builtInService({
       Math.min(day, ...userData.ids(plantDays).map(Number), list()[0]?.day ?? day);
     const storedCompany = (): Companion[] =>
       parseJsonAs(v.array(companionSchema), userData.local.get(companyKey)) ?? [];
+    const listCompanions = () =>
+      [...list().flatMap(({ companions }) => companions), ...storedCompany()].map(({ name }) => ({
+        name,
+        key: undefined,
+      }));
+    userData.watch(dreams, withdrawals.addSource(listCompanions));
 
     const pull = async (): Promise<void> => {
       let unsubscribe: Cancel | undefined;

@@ -54,6 +54,8 @@ export const friendships = collection("friends", friendSchema);
  * The card from each friend's latest mail, by public key. Absent until the friend has sent mail.
  */
 export const profiles = collection("profiles", cardSchema);
+/** The set of friends whose nara has been deleted from the server, by public key. */
+export const deletedFriends = collection("deleted-friends", v.literal(true), { isAutomatic: true });
 /**
  * The invitations that this nara has created, by secret. `askedKey` restricts an invitation to a
  * single nara.

@@ -6,6 +6,7 @@ import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import {
   blockedCards,
   blockedNaras,
+  deletedFriends,
   type Friend,
   type FriendsContext,
   findFriend,
@@ -265,6 +266,7 @@ function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): 
   const [lastReceived] = latestOf(Object.values(theirs), 1);
   // The friend has not seen a refused message, so the Lamport clock cannot order these two.
   const isRejected = isRefused(lastSentState) && (lastSent?.atMs ?? 0) >= (lastReceived?.atMs ?? 0);
+  const standing = isRejected ? "rejected" : secret === undefined ? "friend" : "invited";
   return {
     ...card,
     aura: remote?.aura ?? card.aura,
@@ -272,7 +274,7 @@ function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): 
     elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",
     ...(remote?.hat && { hat: { ...remote.hat } }),
     lastSentState,
-    standing: isRejected ? "rejected" : secret === undefined ? "friend" : "invited",
+    standing: userData.get(deletedFriends, card.key) ? "deleted" : standing,
     isBlocked: isBlocked(userData, card.key),
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
     lastLetter:

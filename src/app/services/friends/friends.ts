@@ -13,7 +13,7 @@ import type { Cancel } from "../../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { keySchema } from "../../../nara/base/schemas.ts";
 import { cleanText, excessCharacters, isBlank } from "../../../nara/codec/written-text.ts";
-import { builtInService } from "../../../nara/runtime/service.ts";
+import { type ApiOf, builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { activityFeedService } from "../../activity/feed.ts";
 import { directMail } from "../../base/direct-mail.ts";
@@ -21,10 +21,13 @@ import { type Hand, hands } from "../../base/hands.ts";
 import { awaitsConnection } from "../../base/server-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
+import { naraCacheService } from "../nara-cache.ts";
+import { withdrawalsService } from "../withdrawals.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
   blockedCards,
   blockedNaras,
+  deletedFriends,
   deleteRequestFrom,
   type FriendsContext,
   findFriend,
@@ -45,6 +48,7 @@ import {
   sequenceFloors,
   unsentMark,
 } from "./conversations.ts";
+import { followDeletedFriends } from "./deleted-friends.ts";
 import { conversationView, friendsView, toMessageView } from "./friends-view.ts";
 import { letterLimit } from "./letter-limit.ts";
 import { cardSchema, type MessageContent, type NaraCard, newToken } from "./mail.ts";
@@ -63,7 +67,12 @@ const maxRecentPats = 10;
 
 export const friendsService = builtInService({
   name: "friends",
-  needs: { feed: activityFeedService, ...mailSenderNeeds },
+  needs: {
+    feed: activityFeedService,
+    cache: naraCacheService,
+    withdrawals: withdrawalsService,
+    ...mailSenderNeeds,
+  },
   messages: [directMail],
   setup(context, needs) {
     const { feed, presence, sync, userData } = needs;
@@ -71,6 +80,7 @@ export const friendsService = builtInService({
     const { me, server } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
     const remoteFriends = trackRemoteFriends(nara);
+    const deletions = followDeletedFriends(nara, needs);
     const mailReceiver = createMailReceiver(nara, {
       sync,
       mailbox,
@@ -79,6 +89,7 @@ export const friendsService = builtInService({
       onMailFrom(key) {
         outbox.heardFrom(key);
         remoteFriends.heardFrom(key);
+        deletions.heardFrom(key);
       },
     });
     nara.onRequest(directMail, ({ payload }) => {
@@ -132,6 +143,8 @@ export const friendsService = builtInService({
         subscriptions = [
           server.onStateChange(onConnectionChange),
           server.onMail(mailReceiver.fetch),
+          // The server holds back a blocked nara's mail until the unblock.
+          needs.cache.onWithdrawal((it) => needs.cache.withdrawalOf(it) ?? mailReceiver.fetch()),
           presence.onNeighbourChange(({ after }) =>
             outbox.neighbourChanged(after.status.publicKey),
           ),
@@ -148,17 +161,20 @@ export const friendsService = builtInService({
       views: { friends: view },
       commands: {
         ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
-        ...conversationCommands(nara, conversations),
+        ...conversationCommands(nara, conversations, needs.withdrawals),
       },
     };
   },
 });
 
-function conversationCommands(nara: FriendsContext, conversations: Conversations) {
+function conversationCommands(
+  nara: FriendsContext,
+  conversations: Conversations,
+  { validateRecipient }: ApiOf<typeof withdrawalsService>,
+) {
   const { userData } = nara;
 
   const send = (transaction: Transaction, key: string, content: MessageContent) => {
-    if (isBlocked(userData, key)) return err({ code: "blocked" });
     const [id, atMs] = [newToken(nara.random), msOf(nara.clock.nowNs())];
     const message = conversations.append(transaction, key, { id, atMs, content });
     return ok(toMessageView(conversations, key, message));
@@ -207,6 +223,7 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
   const removeFriend = (transaction: Transaction, key: string) => {
     transaction.delete(friendships, key);
     transaction.delete(profiles, key);
+    if (userData.get(deletedFriends, key)) transaction.delete(deletedFriends, key);
     transaction.set(sequenceFloors, key, conversations.sequenceOf(key));
     for (const { id } of conversations.with(key).all) {
       transaction.delete(messages, messageRecordId(key, id));
@@ -261,6 +278,17 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
       ),
   });
 
+  /** Like `withFriend`, but also fails if the friend can receive nothing. */
+  const withRecipient = <Args extends readonly unknown[], Outcome extends Result<unknown, Failure>>(
+    run: (transaction: Transaction, key: string, ...args: Args) => Outcome,
+  ) =>
+    withFriend((transaction, key, ...args: Args) => {
+      const name = findFriend(userData, key)?.card.name ?? "";
+      if (isBlocked(userData, key)) return err({ code: "blocked" });
+      if (userData.get(deletedFriends, key)) return err({ code: "erased-recipient", name });
+      return validateRecipient({ name, key }) ?? run(transaction, key, ...args);
+    });
+
   return {
     /**
      * Sends a letter. Succeeds as soon as the letter is persisted on this device. `historyWith`
@@ -268,19 +296,19 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
      */
     writeLetter: command({
       takes: [keySchema, v.string()],
-      ...withFriend<[string], ReturnType<typeof writeLetter>>(writeLetter),
+      ...withRecipient<[string], ReturnType<typeof writeLetter>>(writeLetter),
     }),
     /** Sends a letter with a dream picture. The text is the picture's caption. */
     sendDream: command({
       takes: [keySchema, v.string(), dreamPictureSchema],
-      ...withFriend<[string, DreamPicture], ReturnType<typeof writeLetter>>(writeLetter),
+      ...withRecipient<[string, DreamPicture], ReturnType<typeof writeLetter>>(writeLetter),
     }),
     greetFriend: command({
       takes: [keySchema, v.picklist(["wave", "tease"])],
-      ...withFriend(greet),
+      ...withRecipient(greet),
     }),
     /** Plays a hand: completes the game that the friend has started, or else starts a new one. */
-    playWithFriend: command({ takes: [keySchema, v.picklist(hands)], ...withFriend(play) }),
+    playWithFriend: command({ takes: [keySchema, v.picklist(hands)], ...withRecipient(play) }),
     /** Returns all messages of a conversation, oldest first. */
     historyWith: command({ takes: [keySchema], ...withFriend(historyWith) }),
     /**

@@ -31,6 +31,7 @@ import {
   type SendResult,
 } from "../../base/server-api.ts";
 import {
+  deletedFriends,
   type Friend,
   type FriendsContext,
   findFriend,
@@ -204,6 +205,8 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
   ) =>
     userData.update((transaction) => {
       const { byId, undelivered } = conversations.with(friendKey);
+      if (results.includes("erased") && !userData.get(deletedFriends, friendKey))
+        transaction.set(deletedFriends, friendKey, true);
       for (const [index, { id }] of batch.entries()) {
         const [message, result] = [byId.get(id), results[index]];
         // The receipt can arrive before the server's response.

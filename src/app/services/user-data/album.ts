@@ -10,6 +10,7 @@ import { service } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
+import { withdrawalsService } from "../withdrawals.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
 
@@ -68,16 +69,24 @@ const collections = [albumItems, residentPostcards];
 const newestFirst = (a: AlbumItem, b: AlbumItem): number =>
   b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
 
+/** In an item with an `authorKey`, the first mark is the author's. */
+const narasIn = ({ nara, marks, authorKey }: AlbumItem) => [
+  { name: nara.name, key: undefined },
+  ...marks.map((mark, index) => ({ name: mark.nara, key: index === 0 ? authorKey : undefined })),
+];
+
 export const albumService = service({
   name: "album",
-  needs: { userData: userDataService },
-  setup(nara, { userData }) {
+  needs: { userData: userDataService, withdrawals: withdrawalsService },
+  setup(nara, { userData, withdrawals }) {
     const list = (): AlbumItem[] =>
       collections.flatMap((source) => userData.entries(source).map(([, item]) => item));
+    const onNarasChange = withdrawals.addSource(() => list().flatMap(narasIn));
     let revision = 0;
     for (const source of collections)
       userData.watch(source, (ids) => {
         revision += ids.length;
+        onNarasChange();
         nara.viewChanged();
       });
 

@@ -150,7 +150,8 @@ export const gossipService = builtInService({
     const selectionFor = (receiver: string): ZineSelection => {
       if (nara.lives.mayBeGoNara(receiver) && !isInIsolatedVillage(nara.mesh))
         return contentsForGoAt;
-      return needsOnlyInteractions(receiver) ? interactionsAt : contentsAt;
+      const select = needsOnlyInteractions(receiver) ? interactionsAt : contentsAt;
+      return (nowNs) => select(nowNs).filter(({ event }) => !nara.ledger.isWithheld(event));
     };
 
     /** Returns the events that a zine for `receiver` would contain now. */

@@ -91,7 +91,9 @@ export function createPlazaExchange(nara: ServiceContext) {
   nara.on(request, ({ payload }) => {
     const text = writeLedgerResponse(
       payload,
-      provenOnly(ledger).ofKind("social").filter(isInteraction),
+      provenOnly(ledger)
+        .ofKind("social")
+        .filter((event) => isInteraction(event) && !ledger.isWithheld(event)),
       me,
     );
     nara.emit(response, { text }, { to: { name: payload.from } });

@@ -61,13 +61,13 @@ export function createLiaison(nara: ServiceContext, { onTakeover, offer }: Liais
     const sinceMs = (outage?.fromMs ?? msOf(clock.nowNs())) - takeoverMs;
     for (const report of ledger.targeting("observation", subject)) {
       const mayBeUnsent = subject === me.name || msOf(report.tsNs) > sinceMs;
-      if (mayBeUnsent && maySend(report) && ledger.mayShare(report)) offer(report);
+      if (mayBeUnsent && maySend(report) && ledger.mayExport(report)) offer(report);
     }
   };
 
   ledger.onAdd(({ event }) => {
     if (event.kind !== "observation" || !reportsOn(event.payload.subject)) return;
-    if (maySend(event) && ledger.mayShare(event)) offer(event);
+    if (maySend(event) && ledger.mayExport(event)) offer(event);
   });
 
   return {

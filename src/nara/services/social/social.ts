@@ -14,7 +14,7 @@ import { BoundedMap } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
 import { createListeners, detach } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { err, ok } from "../../base/result.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { createRateLimit, perMinute, type Rate, TokenBucket } from "../../base/token-bucket.ts";
 import type { TeaseReason } from "../../events/quips.ts";
 import {
@@ -84,6 +84,11 @@ export interface CooldownStore {
   set(name: string, endsAtMs: number): void;
 }
 
+/** Returns an error if the server has withdrawn the named nara. */
+type TargetValidator = (
+  name: string,
+) => Result<never, { code: "erased-recipient" | "blocked-recipient"; name: string }> | undefined;
+
 export const socialService = builtInService({
   name: "social",
   needs: { presence: presenceService, direct: directService },
@@ -107,6 +112,7 @@ export const socialService = builtInService({
     const remarks = new BoundedMap<string, string>(maxRemarks);
 
     const userCooldownEndsMs = new BoundedMap<string, number>(maxReceivers);
+    let validateTarget: TargetValidator | undefined;
     let cooldownStore: CooldownStore | undefined;
     const setUserCooldown = (name: string, endsAtMs: number): void => {
       userCooldownEndsMs.set(name, endsAtMs);
@@ -162,7 +168,7 @@ export const socialService = builtInService({
     };
 
     const mayTease = (target: string): boolean =>
-      !teasing.has(target) && cooldown.mayTease(me.name, target);
+      !teasing.has(target) && !validateTarget?.(target) && cooldown.mayTease(me.name, target);
 
     const isRepeatedRemark = (reason: TeaseReason, { name, life }: Neighbour): boolean => {
       if (reason !== "high-restarts" && reason !== "nice-number") return false;
@@ -210,6 +216,8 @@ export const socialService = builtInService({
     const tease = async (name: string, reason?: string) => {
       nara.contact(name);
       if (name === me.name) return err({ code: "self-tease" });
+      const refusal = validateTarget?.(name);
+      if (refusal !== undefined) return refusal;
       if (presence.neighbour(name) === undefined) return err({ code: "not-met", name });
       const nowMs = msOf(clock.nowNs());
       const minutesLeft = Math.ceil((userMayTeaseAtMs(name) - nowMs) / 60_000);
@@ -224,6 +232,8 @@ export const socialService = builtInService({
 
     /** Waves at a neighbour, or sends a stamp in reply to its postcard. */
     const waveOrStamp = async (name: string, action: WaveOrStamp) => {
+      const refusal = validateTarget?.(name);
+      if (refusal !== undefined) return refusal;
       if (name === me.name || presence.neighbour(name) === undefined) {
         return err({ code: "not-met", name });
       }
@@ -254,6 +264,9 @@ export const socialService = builtInService({
       persistCooldowns(store: CooldownStore): (name: string) => void {
         cooldownStore = store;
         return userTeases.notify;
+      },
+      setTargetValidator(validator: TargetValidator): void {
+        validateTarget = validator;
       },
       waveOrStamp,
       /** Sends a resident's scripted gesture. The script must limit its own rate. */

@@ -1,0 +1,92 @@
+/**
+ * Keeps the contacts in step with the server's withdrawals. A friend's deletion is user data, so that
+ * it reaches all devices, and outlasts the server's tombstone. The conversation is not touched.
+ */
+
+import type { ApiOf } from "../../../nara/runtime/service.ts";
+import { type Collection, recordKey, timestampMsOf } from "../../user-data/records.ts";
+import type { Transaction } from "../../user-data/user-data.ts";
+import type { NaraCache } from "../nara-cache.ts";
+import type { withdrawalsService } from "../withdrawals.ts";
+import {
+  blockedCards,
+  blockedNaras,
+  deletedFriends,
+  type FriendsContext,
+  findFriend,
+  friendRequests,
+  friendships,
+  listFriends,
+  listRequests,
+  profiles,
+} from "./contacts.ts";
+
+interface DeletedFriendsDeps {
+  readonly cache: NaraCache;
+  readonly withdrawals: Pick<ApiOf<typeof withdrawalsService>, "addSource">;
+}
+
+/** Call it in a service's `setup`. */
+export function followDeletedFriends(
+  nara: FriendsContext,
+  { cache, withdrawals }: DeletedFriendsDeps,
+) {
+  const { userData } = nara;
+  const listContacts = () => [
+    ...listFriends(userData).map(({ card }) => card),
+    ...listRequests(userData).map(({ from }) => from),
+    ...userData.entries(blockedNaras).map(([key, name]) => ({ key, name })),
+  ];
+
+  /** Replaces just this version of a record, so that a later removal on another device still wins. */
+  const amend = <Value>(
+    transaction: Transaction,
+    target: Collection<Value>,
+    key: string,
+    value: Value,
+  ) => {
+    const record = userData.records.get(recordKey(target, key));
+    if (record !== undefined) transaction.set(target, key, value, timestampMsOf(record) + 1);
+  };
+
+  /** Marks a deleted nara, and removes its nickname from every stored card. It is idempotent. */
+  const applyDeletion = (key: string): void => {
+    const isMarked = (): boolean => userData.get(deletedFriends, key) !== undefined;
+    if (!isMarked() && cache.withdrawalOf({ key }) !== "deleted") return;
+    void userData.update((transaction) => {
+      const friend = userData.get(friendships, key);
+      if (friend && !isMarked()) transaction.set(deletedFriends, key, true);
+      if (friend?.card.nickname)
+        amend(transaction, friendships, key, { ...friend, card: { ...friend.card, nickname: "" } });
+      for (const cards of [profiles, blockedCards]) {
+        const card = userData.get(cards, key);
+        if (card?.nickname) amend(transaction, cards, key, { ...card, nickname: "" });
+      }
+    });
+  };
+
+  const onContactsChange = withdrawals.addSource(listContacts);
+  for (const contacts of [friendships, profiles, blockedNaras, friendRequests])
+    userData.watch(contacts, (keys) => {
+      onContactsChange();
+      keys.forEach(applyDeletion);
+    });
+  cache.onWithdrawal(({ key }) => key !== undefined && applyDeletion(key));
+  // The mark may come from another device, or from mail that has bounced.
+  userData.watch(deletedFriends, (keys) => {
+    for (const key of keys) {
+      const card = userData.get(deletedFriends, key) && findFriend(userData, key)?.card;
+      if (!card) continue;
+      if (!cache.withdrawalOf(card)) cache.setWithdrawal(card, "deleted");
+      applyDeletion(key);
+    }
+  });
+
+  return {
+    /** A deleted nara can return with its soul once the tombstone has expired. */
+    heardFrom(key: string): void {
+      if (userData.get(deletedFriends, key) && !cache.withdrawalOf({ key }))
+        void userData.update((transaction) => transaction.delete(deletedFriends, key));
+    },
+  };
+}

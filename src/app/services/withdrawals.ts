@@ -1,0 +1,206 @@
+/**
+ * Learns which naras the server has withdrawn, and records that in the nara cache. It hides nothing:
+ * that is the job of the gate.
+ *
+ * 1. Every nara that this one knows or holds anything of is checked once per connection, and again
+ *    when the server reports a change of its name or key.
+ * 2. A block of the name or of the key counts, and wins over a deletion. A deletion counts by key if
+ *    the key is known, because the name may have passed to another nara before it was deleted.
+ * 3. Only a response changes a withdrawal. A notification is merely a reason to ask.
+ * 4. Without a server, nothing is hashed or sent.
+ */
+
+import { BoundedMap } from "../../nara/base/bounded-map.ts";
+import { err, type Result } from "../../nara/base/result.ts";
+import { namesIn, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { presenceService } from "../../nara/services/presence/presence.ts";
+import { socialService } from "../../nara/services/social/social.ts";
+import { appPorts } from "../base/app-ports.ts";
+import type { ApiError } from "../base/server-api.ts";
+import {
+  type ChangedFingerprints,
+  fingerprintOf,
+  maxFingerprints,
+  type WithdrawnFingerprints,
+} from "../base/withdrawals.ts";
+import type { WithdrawalReason } from "./cached-naras.ts";
+import { naraCacheService } from "./nara-cache.ts";
+
+export interface KnownNara {
+  readonly name: string;
+  readonly key: string | undefined;
+}
+
+/** Where a nara asks: the server API, or HTTP in a website village. */
+export interface WithdrawalsServer {
+  isConnected(): boolean;
+  find(fingerprints: string[]): Promise<Result<WithdrawnFingerprints, ApiError>>;
+  /** The minimum time between two checks, so that a busy village causes few requests. */
+  readonly minIntervalMs: number;
+}
+
+/** Collects the names from one list of events or of acquaintances into a single request. */
+const batchDelayMs = 50;
+/** A notification can be lost. */
+const recheckIntervalMs = 3_600_000;
+/** Bounded, because an event can mention any name. */
+const maxMentioned = 2000;
+
+const idOf = ({ name, key = "" }: KnownNara): string => `${name} ${key}`;
+const fingerprintsOf = ({ name, key }: KnownNara): string[] =>
+  (key === undefined ? [name] : [name, key]).map(fingerprintOf);
+
+export const withdrawalsService = builtInService({
+  name: "withdrawals",
+  needs: {
+    ports: appPorts,
+    cache: naraCacheService,
+    presence: presenceService,
+    social: socialService,
+  },
+  setup(nara, { ports, cache, presence, social }) {
+    const { clock, keyring } = nara;
+    let server: WithdrawalsServer = {
+      isConnected: () => ports.server.state() === "connected",
+      find: (fingerprints) => ports.server.request("directory.withdrawals", { fingerprints }),
+      minIntervalMs: 1000,
+    };
+    /** The fingerprints of each nara whose check is current or under way, by `idOf`. */
+    const checked = new Map<string, readonly string[]>();
+    const mentioned = new BoundedMap<string, true>(maxMentioned);
+    /** Blocked naras are checked even if nothing else is left of them, so that an unblock is noticed. */
+    const blocked = new Map<string, KnownNara>();
+    const withKey = (name: string): KnownNara => ({ name, key: keyring.keyOf(name) });
+    const sources: (() => Iterable<KnownNara>)[] = [
+      cache.list,
+      () => blocked.values(),
+      () => [...keyring.names(), ...mentioned.keys()].map(withKey),
+      () => presence.neighbours().map(({ name }) => withKey(name)),
+    ];
+    let nextCheckAtMs = 0;
+    let isScheduled = false;
+
+    const listKnown = (): ReadonlyMap<string, KnownNara> => {
+      const all = sources.flatMap((source) => [...source()]);
+      const keyed = new Set(all.flatMap(({ name, key }) => (key === undefined ? [] : name)));
+      const isResident = ({ name, key }: KnownNara): boolean =>
+        nara.mesh.bootstrapPeers().some((peer) => peer.name === name && peer.publicKey === key);
+      const known = all
+        .filter(({ name, key }) => key !== undefined || !keyed.has(name))
+        .filter((it) => it.name !== "" && it.name !== nara.me.name && !isResident(it));
+      return new Map(known.map((it) => [idOf(it), it]));
+    };
+
+    const checkBatch = async (batch: readonly KnownNara[]): Promise<boolean> => {
+      const asked = batch.map((known) => ({ known, fingerprints: fingerprintsOf(known) }));
+      // Mark the batch first, so that a notification that overtakes the response unmarks it.
+      for (const { known, fingerprints } of asked) checked.set(idOf(known), fingerprints);
+      const found = await server.find(asked.flatMap(({ fingerprints }) => fingerprints));
+      if (found.ok)
+        for (const { known, fingerprints } of asked)
+          cache.setWithdrawal(known, reasonIn(found.value, fingerprints));
+      if (found.ok || found.error === "unsupported") return true;
+      for (const known of batch) checked.delete(idOf(known));
+      return false;
+    };
+
+    const task = createBackgroundTask(nara, async () => {
+      await cache.load();
+      if (!server.isConnected()) return true;
+      nextCheckAtMs = clock.monotonicMs() + server.minIntervalMs;
+      const known = listKnown();
+      for (const id of checked.keys()) if (!known.has(id)) checked.delete(id);
+      const due = [...known].flatMap(([id, it]) => (checked.has(id) ? [] : it));
+      while (due.length > 0)
+        if (!(await checkBatch(due.splice(0, maxFingerprints / 2)))) return false;
+      return true;
+    });
+
+    const check = (): void => {
+      if (isScheduled || !server.isConnected()) return;
+      isScheduled = true;
+      nara.after(Math.max(batchDelayMs, nextCheckAtMs - clock.monotonicMs()), () => {
+        isScheduled = false;
+        void task.run();
+      });
+    };
+
+    const recheck = (changed: ChangedFingerprints): void => {
+      const stale = changed === "all" ? undefined : new Set(changed);
+      for (const [id, fingerprints] of checked)
+        if (stale === undefined || fingerprints.some((it) => stale.has(it))) checked.delete(id);
+      check();
+    };
+
+    const noteMentions = (event: SyncEvent): void => {
+      for (const name of namesIn(event)) {
+        if (mentioned.has(name)) continue;
+        mentioned.set(name, true);
+        check();
+      }
+    };
+
+    /** Returns why nothing can be sent to a nara, or undefined if it is not withdrawn. */
+    const validateRecipient = ({ name, key }: KnownNara) => {
+      const reason = cache.withdrawalOf({ name, key });
+      if (reason === undefined) return undefined;
+      return err({ code: reason === "deleted" ? "erased-recipient" : "blocked-recipient", name });
+    };
+
+    social.setTargetValidator((name) => validateRecipient(withKey(name)));
+    cache.onWithdrawal((known) => {
+      if (cache.withdrawalOf(known) === "blocked") blocked.set(idOf(known), known);
+      else blocked.delete(idOf(known));
+    });
+    keyring.onKeyPinned(check);
+    presence.onNeighbourChange(({ before }) => before === undefined && check());
+    nara.ledger.onAdd(({ event }) => noteMentions(event));
+    nara.onEvent(noteMentions);
+
+    let subscriptions: readonly (() => void)[] = [];
+    return {
+      validateRecipient,
+      recheck,
+      /**
+       * Adds the naras that a service holds something of. Call it in `setup`.
+       *
+       * @returns a function to call when the list has changed
+       */
+      addSource(list: () => Iterable<KnownNara>): () => void {
+        sources.push(list);
+        return check;
+      },
+      /** Replaces the server API, for a nara that has no tunnel. Call it in `setup`. */
+      useServer(replacement: WithdrawalsServer): void {
+        server = replacement;
+      },
+      start() {
+        subscriptions = [
+          ports.server.onStateChange(() => recheck("all")),
+          ports.server.onWithdrawals(recheck),
+          nara.every(
+            () => recheckIntervalMs,
+            () => recheck("all"),
+          ),
+        ];
+        // Stored events may already be on display, so the first check does not wait.
+        void task.run();
+      },
+      stop() {
+        for (const cancel of subscriptions) cancel();
+        task.stop();
+      },
+    };
+  },
+});
+
+/** @param fingerprints of a nara's name, and then of its key, if that is known */
+function reasonIn(
+  { blocked, deleted }: WithdrawnFingerprints,
+  fingerprints: readonly string[],
+): WithdrawalReason | undefined {
+  if (fingerprints.some((it) => blocked.includes(it))) return "blocked";
+  return deleted.some((it) => it === fingerprints.at(-1)) ? "deleted" : undefined;
+}

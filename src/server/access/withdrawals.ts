@@ -1,0 +1,87 @@
+/**
+ * Tells naras which others this server has withdrawn, because they are erased or blocked
+ * (app/base/withdrawals.ts). Every server of a cluster has all blocks and tombstones in memory, so it
+ * responds without the store, and notifies only its own connections.
+ */
+
+import {
+  type ChangedFingerprints,
+  fingerprintOf,
+  maxFingerprints,
+  type WithdrawnFingerprints,
+} from "../../app/base/withdrawals.ts";
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import type { Erasures } from "../erasure/erasures.ts";
+import type { ServerBlocklist } from "./blocklist.ts";
+
+export interface Withdrawals {
+  find(fingerprints: readonly string[]): WithdrawnFingerprints;
+  /** Subscribes to erasures, blocks and unblocks, which are coalesced. */
+  onChange(listener: (changed: ChangedFingerprints) => void): Cancel;
+  stop(): void;
+}
+
+export interface WithdrawalsDeps {
+  readonly clock: Pick<Clock, "after" | "yieldToEventLoop">;
+  readonly blocklist: Pick<ServerBlocklist, "naras" | "onChange">;
+  readonly erasures: Pick<Erasures, "hasFingerprint" | "onErased">;
+}
+
+/** Joins the block of a name with that of its key. */
+const coalesceMs = 200;
+/**
+ * Any user can cause a round of notifications by deleting a nara. The next round therefore waits this
+ * long for each listener, which limits the server to 1,000 notifications a second.
+ */
+const intervalPerListenerMs = 1;
+const listenersPerTurn = 100;
+
+export function openWithdrawals({ clock, blocklist, erasures }: WithdrawalsDeps): Withdrawals {
+  const listeners = new Set<(changed: ChangedFingerprints) => void>();
+  const readBlocked = () => new Set([...blocklist.naras()].map(fingerprintOf));
+  let blocked = readBlocked();
+  const unannounced = new Set<string>();
+  /** Defined from a change until a round finds nothing left to announce. */
+  let cancelRound: Cancel | undefined;
+
+  const runRound = async (): Promise<void> => {
+    cancelRound = undefined;
+    if (unannounced.size === 0) return;
+    const changed = unannounced.size > maxFingerprints ? "all" : [...unannounced];
+    unannounced.clear();
+    cancelRound = clock.after(coalesceMs + intervalPerListenerMs * listeners.size, runRound);
+    for (const [index, listener] of [...listeners].entries()) {
+      if (listeners.has(listener)) listener(changed);
+      if ((index + 1) % listenersPerTurn === 0) await clock.yieldToEventLoop();
+    }
+  };
+
+  const announce = (fingerprints: readonly string[]): void => {
+    for (const fingerprint of fingerprints) unannounced.add(fingerprint);
+    cancelRound ??= clock.after(coalesceMs, runRound);
+  };
+
+  const subscriptions = [
+    erasures.onErased(announce),
+    blocklist.onChange(() => {
+      const before = blocked;
+      blocked = readBlocked();
+      announce([...before, ...blocked].filter((it) => before.has(it) !== blocked.has(it)));
+    }),
+  ];
+
+  return {
+    find: (fingerprints) => ({
+      blocked: fingerprints.filter((fingerprint) => blocked.has(fingerprint)),
+      deleted: fingerprints.filter(erasures.hasFingerprint),
+    }),
+    onChange(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    stop() {
+      for (const cancel of subscriptions) cancel();
+      cancelRound?.();
+    },
+  };
+}
