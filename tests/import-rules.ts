@@ -40,7 +40,7 @@ const layers = {
     "services",
     "web-api",
   ],
-  "src/app/": ["base", "gate", "activity", "user-data", "services", "view", "device"],
+  "src/app/": ["gate", "base", "activity", "user-data", "services", "view", "device"],
   "src/lab/": ["contract", "experiments", "faults", "run"],
   "src/relay/": ["base", "admission", "plaza", "mesh", "web", "options", "process"],
   "src/server/": [
@@ -159,6 +159,7 @@ const forRelay = sources(
   "nara/runtime/custom-topics.ts",
   "nara/sync/legacy-ledger.ts",
   // The platform, and the contract with the page.
+  "app/gate/standing.ts",
   "adapters/(?:clock|commonjs|random).ts",
   "adapters/(?:crypto|plaza)/",
   "shared/",
@@ -249,7 +250,7 @@ export const importRules: Rule[] = [
     "an adapter uses only the protocol, the tunnel, and the contracts of the app and the server",
     sources("adapters/"),
     [
-      sources("adapters/", "nara/", "app/base/", "tunnel/", "shared/server-contract.ts"),
+      sources("adapters/", "nara/", "app/(?:base|gate)/", "tunnel/", "shared/server-contract.ts"),
       anyPackage,
     ],
   ),

@@ -49,7 +49,7 @@ export interface NaraCommands {
   markRead(key: string, ids: readonly string[]): Promise<Result<void, NaraError>>;
   /** Removes a friend and deletes the conversation. The friend is not notified. */
   removeFriend(key: string): Promise<Result<void, NaraError>>;
-  /** Blocks or unblocks a nara. The letters, teases and postcards of a blocked nara are not emitted. */
+  /** Blocks or unblocks a nara. Nothing of a blocked nara appears, except in `view().friends.blocked`. */
   block(key: string, name: string, shouldBlock: boolean): Promise<Result<void, NaraError>>;
 
   /** Teases a neighbour. Fails if this nara has teased it in the last five minutes. */

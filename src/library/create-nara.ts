@@ -2,8 +2,10 @@
 
 import { after, createSystemClock, systemTime } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
+import { createInMemoryStore } from "../adapters/database.ts";
 import { withNewClientIds } from "../adapters/plaza/mqtt-plaza.ts";
 import { socketUrl } from "../adapters/plaza/plaza-url.ts";
+import { type PolicyTracker, trackStrangerPolicy } from "../adapters/policy-tracker.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { connectToServer } from "../adapters/server-connection.ts";
 import {
@@ -20,6 +22,7 @@ import type { Result } from "../nara/base/result.ts";
 import type { HostInfo } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { strangerPolicyHeader } from "../shared/server-contract.ts";
 import { mintAsWished, renameAsWished, validatePersonality } from "./attentive.ts";
 import { ConnectionError, findConnectionFailure, findPlazaFailure } from "./connection-error.ts";
 import { createLibraryNara, type LibraryNaraDeps, type Nara } from "./library-nara.ts";
@@ -67,11 +70,13 @@ export async function createNaraOn<Custom extends Service>(
     throw new TypeError(
       'The option "headers" requires Node. A browser sends the cookies of its own login instead.',
     );
+  const strangerPolicy = trackStrangerPolicy(createInMemoryStore());
   // On a plain broker, nothing checks this time, so it remains that of the device.
   const time = createServerTime({
     device: systemTime,
     after,
-    fetchServerTime: (signal) => fetchServerTime(String(options.server), headers, signal),
+    fetchServerTime: (signal) =>
+      fetchServerTime(String(options.server), headers, strangerPolicy, signal),
   });
   const clock = createSystemClock(time);
   const crypto = await chooseCrypto(globalThis.crypto.subtle, clock);
@@ -101,6 +106,7 @@ export async function createNaraOn<Custom extends Service>(
       services: options.services,
       ports: { ...ports, plaza: network.plaza, mesh: network.mesh },
       server: network.server,
+      strangerPolicy,
       serverUrl: network.serverUrl,
       transport: {
         ...network.transport,
@@ -263,9 +269,11 @@ function serverNetwork(
 /** After this time, the nara tries to connect with the device's clock. */
 const serverTimeTimeoutMs = 8000;
 
+/** The response also announces the server's policy for strangers. */
 const fetchServerTime = (
   server: string,
   headers: RequestHeaders,
+  policy: PolicyTracker,
   signal: AbortSignal,
 ): Promise<number | undefined> =>
   fetch(new URL("/healthz", new URL(server).origin), {
@@ -275,7 +283,10 @@ const fetchServerTime = (
     redirect: "manual",
     signal: AbortSignal.any([signal, AbortSignal.timeout(serverTimeTimeoutMs)]),
   }).then(
-    (response) => parseDateHeader(response.headers.get("date")),
+    (response) => {
+      policy.update(response.headers.get(strangerPolicyHeader));
+      return parseDateHeader(response.headers.get("date"));
+    },
     () => undefined,
   );
 

@@ -6,7 +6,12 @@
 import type { PlazaWatchable } from "../adapters/server-time.ts";
 import { activityFeedService } from "../app/activity/feed.ts";
 import { networkActivityService } from "../app/activity/network-activity.ts";
-import { type DeviceStore, hpkePort, provideAppPorts } from "../app/base/app-ports.ts";
+import {
+  type DeviceStore,
+  hpkePort,
+  type PolicySource,
+  provideAppPorts,
+} from "../app/base/app-ports.ts";
 import { hpke } from "../app/base/hpke.ts";
 import type { ServerApi } from "../app/base/server-api.ts";
 import { backupService } from "../app/services/backup.ts";
@@ -14,6 +19,7 @@ import { connectivityService } from "../app/services/connectivity.ts";
 import { markEstablished } from "../app/services/established-name.ts";
 import { invitationTtlMs } from "../app/services/friends/contacts.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
+import { gateService } from "../app/services/gate.ts";
 import { oneDeviceService } from "../app/services/one-device.ts";
 import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
@@ -39,7 +45,12 @@ import type { EmitError } from "../nara/runtime/behaviour.ts";
 import type { EventReader } from "../nara/runtime/event-queries.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { provide } from "../nara/runtime/service.ts";
-import { type CommandsOf, joinTables, type ViewsOf } from "../nara/runtime/service-api.ts";
+import {
+  type CommandsOf,
+  joinTables,
+  type ResultsOf,
+  type ViewsOf,
+} from "../nara/runtime/service-api.ts";
 import {
   isServiceEventKind,
   type ServiceEvent,
@@ -65,7 +76,7 @@ import {
   withMessage,
 } from "./errors.ts";
 import { handOver } from "./library-handover.ts";
-import type { NaraView } from "./library-view.ts";
+import { type NaraView, toLibraryPart } from "./library-view.ts";
 import {
   englishJokeOf,
   eventsService,
@@ -227,6 +238,7 @@ export interface LibraryNaraDeps {
   readonly server: ServerApi | undefined;
   /** The server's URL, for invitation links and error messages. Undefined on a plain broker. */
   readonly serverUrl: string | undefined;
+  readonly strangerPolicy?: PolicySource | undefined;
   readonly host?: HostInfo | undefined;
   readonly nickname?: string | undefined;
   readonly device?: DeviceStore | undefined;
@@ -343,6 +355,7 @@ export function createLibraryNara<Custom extends Service>(
     device: deps.device,
     unreadable: Promise.resolve(deps.unreadable ?? []),
     server: deps.server,
+    strangerPolicy: deps.strangerPolicy,
     onReplaced: () => yieldSoul(handOverUnsent),
   });
   const nara = createNara<LibraryService | Service>({
@@ -353,7 +366,13 @@ export function createLibraryNara<Custom extends Service>(
     services: [appPorts, provide(hpkePort, hpke), ...libraryServices, ...(deps.services ?? [])],
   });
   const { runtime } = nara;
-  const snapshots = createViewSnapshots(nara, log);
+  const gate = runtime.apiOf(gateService);
+  /** The views and results of custom services are the program's own, and do not pass the gate. */
+  const builtIn = new Set<Service>(listServices(libraryServices));
+  const snapshots = createViewSnapshots(nara, log, (service, name, value) =>
+    builtIn.has(service) ? toLibraryPart(name, gate.admitMember<NaraView>(name, value)) : value,
+  );
+  gate.onChange(snapshots.notifyAll);
   const events = runtime.apiOf(eventsService);
   const userData = runtime.apiOf(userDataService);
   const sync = runtime.apiOf(deviceSyncService);
@@ -501,7 +520,7 @@ export function createLibraryNara<Custom extends Service>(
     },
     events: runtime.events,
     follow: runtime.follow,
-    explainClout: runtime.apiOf(beliefsService).explainClout,
+    explainClout: (name) => gate.admit(runtime.apiOf(beliefsService).explainClout(name)),
     on(name: Subject, listener: Listener) {
       events.subscribe(name, { listener, isOnce: false });
       return controls;
@@ -516,22 +535,29 @@ export function createLibraryNara<Custom extends Service>(
     },
     view: () => snapshots.view() as NaraView,
     watch: snapshots.watch,
-    trace: (listener) => watchTrace(nara, ports.clock, isolated(listener, log)),
+    trace: (listener) =>
+      watchTrace(
+        nara,
+        ports.clock,
+        isolated((batch) => listener(gate.admit(batch)), log),
+      ),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
   Object.defineProperty(controls, "soul", { enumerable: false });
 
-  const builtInNames = listServices(libraryServices).flatMap((builtIn) =>
-    Object.keys(runtime.apis.get(builtIn)?.commands ?? {}),
+  const builtInNames = [...builtIn].flatMap((service) =>
+    Object.keys(runtime.apis.get(service)?.commands ?? {}),
   );
-  const addMessage = (command: string, result: Result<unknown, Failure>) =>
-    builtInNames.includes(command)
-      ? withMessage(result as Result<unknown, BuiltInError>)
-      : withCustomMessage(result);
+  const present = (command: string, result: Result<unknown, Failure>) => {
+    if (!builtInNames.includes(command)) return withCustomMessage(result);
+    return result.ok
+      ? ok(gate.admitMember<ResultsOf<NaraCommands>>(command, result.value))
+      : withMessage(result as Result<unknown, BuiltInError>);
+  };
   const methods = Object.fromEntries(
     [...runtime.commands].map(([name, { run }]) => [
       name,
-      async (...args: unknown[]) => addMessage(name, await run(args)),
+      async (...args: unknown[]) => present(name, await run(args)),
     ]),
   ) as CommandsOf<ProtocolService | LibraryService, { readonly message: string }>;
   const lacksSync = (): boolean =>

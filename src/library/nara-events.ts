@@ -10,7 +10,6 @@ import { activityOf } from "../app/activity/event-activity.ts";
 import {
   findFriend,
   friendships,
-  isBlocked,
   listFriends,
   profiles,
 } from "../app/services/friends/contacts.ts";
@@ -23,6 +22,7 @@ import {
 } from "../app/services/friends/conversations.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
 import { toMessageView } from "../app/services/friends/friends-view.ts";
+import { gateService, type NaraGate } from "../app/services/gate.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import type { FriendMessageView, NaraCard, PostcardHop } from "../app/view/view.ts";
@@ -31,7 +31,6 @@ import { jokes } from "../locales/en/scene.ts";
 import { jokeOf } from "../locales/event-wording.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { errorMessage, type Result } from "../nara/base/result.ts";
-import { cleanText } from "../nara/codec/written-text.ts";
 import type { JokeSource } from "../nara/events/quips.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import { isSupportKnown } from "../nara/neighbours/extensions.ts";
@@ -126,8 +125,10 @@ export interface PostcardEvent {
  */
 export interface TeaseEvent {
   readonly from: NaraRef;
-  /** The joke, in English. A neighbour can also send any text of its own. */
+  /** The joke, in English. A friend or a resident can also send any text of its own. */
   readonly text: string;
+  /** What a stranger has sent instead of a joke. Show it only to a person who asks to see it. */
+  readonly foldedText?: string;
 }
 
 /**
@@ -158,18 +159,19 @@ export const eventsService = builtInService({
   name: "events",
   needs: {
     friends: friendsService,
+    gate: gateService,
     postcards: postcardsService,
     presence: presenceService,
     sync: deviceSyncService,
     userData: userDataService,
   },
-  setup(nara, { friends, postcards, presence, sync, userData }) {
+  setup(nara, { friends, gate, postcards, presence, sync, userData }) {
     const emitter = createEmitter(nara);
-    const mail = followMail(nara, userData, emitter, friends);
+    const mail = followMail(nara, userData, gate, emitter, friends);
     followFriends(userData, emitter, sync);
-    followPostcards(nara, userData, emitter, postcards);
-    followNeighbours(nara, emitter, presence);
-    followTeases(nara, userData, emitter);
+    followPostcards(nara, gate, emitter, postcards);
+    followNeighbours(nara, gate, emitter, presence);
+    followTeases(nara, gate, emitter);
 
     let isRunning = false;
     const emitUnreadMail = async (): Promise<void> => {
@@ -251,6 +253,7 @@ function createEmitter(nara: ServiceContext) {
 function followMail(
   { me, log }: ServiceContext,
   userData: UserData,
+  gate: NaraGate,
   emitter: NaraEmitter,
   { conversations, commands }: ApiOf<typeof friendsService>,
 ) {
@@ -287,8 +290,9 @@ function followMail(
 
   return {
     emitUnread(): void {
-      for (const { card } of listFriends(userData)) {
-        if (isBlocked(userData, card.key)) continue;
+      for (const friend of listFriends(userData)) {
+        const card = gate.admitItem(friend.card);
+        if (card === undefined) continue;
         for (const message of [...conversations.with(card.key).unread].sort(compareMessages))
           void emitMessage(card, message);
       }
@@ -320,32 +324,33 @@ function followFriends(
 
 function followPostcards(
   { me }: ServiceContext,
-  userData: UserData,
+  gate: NaraGate,
   emitter: NaraEmitter,
   postcards: ApiOf<typeof postcardsService>,
 ): void {
   let knownIds = new Set<string>();
   postcards.onChange(() => {
-    const { carriedCards, home } = postcards.views.postcards();
+    const current = postcards.views.postcards();
+    const { carriedCards, home } = gate.admit(current);
     const all: PostcardEvent[] = [
-      ...carriedCards
-        .filter(({ from }) => !isBlocked(userData, from.key))
-        .map(({ id, from: { name, key, role }, message: text, hops }) => {
-          const from = role === "author" ? { name, key } : undefined;
-          return { id, from, text, hops, isMine: false };
-        }),
+      // To listen for postcards is to open them, so nothing is folded.
+      ...carriedCards.map(({ id, from: { name, key, role }, message, foldedMessage, hops }) => {
+        const from = role === "author" ? { name, key } : undefined;
+        return { id, from, text: foldedMessage ?? message, hops, isMine: false };
+      }),
       ...home.map(({ id, message: text, hops }) => {
         return { id, from: { name: me.name, key: me.publicKey }, text, hops, isMine: true };
       }),
     ];
     const added = all.filter(({ id }) => !knownIds.has(id));
-    knownIds = new Set([...carriedCards, ...home].map(({ id }) => id));
+    knownIds = new Set([...current.carriedCards, ...home].map(({ id }) => id));
     for (const postcard of added) void emitter.emit("postcard", postcard);
   });
 }
 
 function followNeighbours(
   nara: ServiceContext,
+  gate: NaraGate,
   emitter: NaraEmitter,
   presence: ApiOf<typeof presenceService>,
 ): void {
@@ -355,7 +360,7 @@ function followNeighbours(
   presence.onNeighbourChange(({ after: neighbour }) => {
     const { name, status } = neighbour;
     const key = keyring.keyOf(name);
-    if (!isOnline(neighbour)) announced.delete(name);
+    if (!isOnline(neighbour) || !gate.admitItem({ name })) announced.delete(name);
     // Messages can be addressed to a neighbour only once its id and its extensions are known.
     else if (key && status.id && isSupportKnown(nara, neighbour) && !announced.has(name)) {
       announced.add(name);
@@ -364,19 +369,21 @@ function followNeighbours(
   });
 }
 
-function followTeases(nara: ServiceContext, userData: UserData, emitter: NaraEmitter): void {
+function followTeases(nara: ServiceContext, gate: NaraGate, emitter: NaraEmitter): void {
   const createdAtMs = msOf(nara.clock.nowNs());
   nara.onEvent((event: SyncEvent) => {
     const tease = activityOf(event, nara);
     // Skip the teases of earlier runs, which the nara fetches from its neighbours as history.
     if (tease.type !== "tease" || tease.target !== nara.me.name || tease.atMs < createdAtMs) return;
     const [name, key] = [tease.actor, nara.keyring.keyOf(tease.actor)];
-    const isSignedByActor = event.emitter === name && !tease.isHearsay;
-    if (key === undefined || !isSignedByActor || isBlocked(userData, key)) return;
-    void emitter.emit("tease", { from: { name, key }, text: englishJokeOf(tease) });
+    const admitted = event.emitter === name && !tease.isHearsay && gate.admitItem(tease);
+    if (key === undefined || !admitted) return;
+    const { foldedReason: foldedText } = admitted;
+    const text = englishJokeOf(admitted);
+    void emitter.emit("tease", { from: { name, key }, text, ...(foldedText && { foldedText }) });
   });
 }
 
-/** Returns the joke of a tease in English. A reason that has no joke is sanitised. */
+/** Returns the joke of a tease in English, or its reason if that has no joke. */
 export const englishJokeOf = (tease: JokeSource): string =>
-  cleanText(String(jokeOf({ ...jokes, about: topicJokes }, tease, asShownName)));
+  String(jokeOf({ ...jokes, about: topicJokes }, tease, asShownName));

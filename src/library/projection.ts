@@ -116,9 +116,16 @@ export function projection<
         viewChanged();
       });
 
+      nara.eventGate.changes.add(() => {
+        snapshot = undefined;
+        cache = undefined;
+        viewChanged();
+      });
+
       const applyAll = (start: State, events: readonly SyncEvent[]): State =>
         events.reduce((before, event) => {
-          const state = apply(before, readEvent(event));
+          const admitted = readEvent(event);
+          const state = admitted === undefined ? before : apply(before, admitted);
           if (state === undefined) throw new TypeError('"apply" must return the new state');
           return state;
         }, start);

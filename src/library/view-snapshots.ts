@@ -13,7 +13,6 @@ import type { Cancel, Logger } from "../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../nara/base/result.ts";
 import type { NaraCore } from "../nara/nara.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { toLibraryPart } from "./library-view.ts";
 
 /** The value of a part, or what its getter has thrown. */
 type Reading = Result<unknown, unknown>;
@@ -39,13 +38,20 @@ export interface ViewSnapshots {
   notifyAll(): void;
 }
 
+/** @param present converts the value of a service's view to what the program gets */
 export function createViewSnapshots(
   nara: Pick<NaraCore<object>, "runtime" | "watch">,
   log: Logger,
+  present: (service: Service, name: string, value: unknown) => unknown,
 ): ViewSnapshots {
   const parts = [...nara.runtime.apis].flatMap(([service, { views = {} }]) =>
     Object.entries(views).map(
-      ([name, getter]): Part => ({ name, service, getter, watchers: createListeners(log) }),
+      ([name, read]): Part => ({
+        name,
+        service,
+        getter: () => present(service, name, read()),
+        watchers: createListeners(log),
+      }),
     ),
   );
   /** The parts whose reading may be reused. */
@@ -111,9 +117,9 @@ export function createViewSnapshots(
 }
 
 /** Calls the getter of a part, and returns the previous reading if the new one is equal. */
-function readAgain({ name, getter, reading: before }: Part): Reading {
+function readAgain({ getter, reading: before }: Part): Reading {
   try {
-    const value = toLibraryPart(name, getter());
+    const value = getter();
     return before?.ok && isSameData(before.value, value) ? before : ok(structuredClone(value));
   } catch (error) {
     return before?.ok === false && errorMessage(before.error) === errorMessage(error)

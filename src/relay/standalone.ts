@@ -4,10 +4,10 @@
  */
 
 import { createSystemClock } from "../adapters/clock.ts";
+import { defaultStrangerPolicy } from "../app/gate/standing.ts";
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
 import { scopeClock } from "../nara/base/scoped-clock.ts";
-import { defaultStrangerPolicy } from "../shared/server-contract.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createArrivalQueue } from "./admission/arrival-queue.ts";
 import { emptyBlocklist } from "./admission/blocklist.ts";

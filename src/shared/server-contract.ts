@@ -40,22 +40,10 @@ export const parseBlockedReason = (reason: string): Pick<OperatorInfo, "contact"
     : undefined;
 
 /**
- * How pages display content from strangers, meaning naras that are neither friends nor residents
- * (`--strangers`, docs/how-to/hosting.md).
- */
-export const strangerPolicies = ["shown", "folded", "hidden"] as const;
-export type StrangerPolicy = (typeof strangerPolicies)[number];
-
-export const defaultStrangerPolicy: StrangerPolicy = "folded";
-
-/**
  * The response header of `/healthz` that carries the stranger policy. Pages already fetch that path
  * for the server's time, so the policy needs no extra request.
  */
 export const strangerPolicyHeader = "nara-strangers";
-
-export const parseStrangerPolicy = (value: unknown): StrangerPolicy | undefined =>
-  strangerPolicies.find((policy) => policy === value);
 
 /**
  * The tombstone that replaces the encrypted soul of an erased nara on the server. A user who tries

@@ -20,14 +20,14 @@ export const createAppNetwork = (settings: NetworkSettings = {}): AppNetwork =>
   createNetworkOf(
     (
       deps,
-      { deviceStore, server, hidesStrangers, onReplaced, hpke = realHpke }: AppJoinOptions = {},
+      { deviceStore, server, strangerPolicy, onReplaced, hpke = realHpke }: AppJoinOptions = {},
     ) =>
       createAppNara({
         hpke,
         ...deps,
         device: deviceStore,
         server,
-        hidesStrangers,
+        strangerPolicy,
         onReplaced,
       }),
     settings,

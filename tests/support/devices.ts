@@ -118,7 +118,7 @@ export function createDevices(network: PostNetwork, name: string) {
         return {
           ...nara,
           userData: nara.runtime.apiOf(userDataService),
-          strangers: { onChange: () => () => {} },
+          gate: { onChange: () => () => {} },
           exportEvents: async () => ok({ dump: undefined }),
           stop: () => nara.stop().finally(disconnect),
           stopWithoutChau: () => nara.stopWithoutChau().finally(disconnect),

@@ -27,7 +27,6 @@ export const activityFeedService = service({
     let retained: readonly Activity[] = [];
     /** The cached activities of each source. Undefined after a change. */
     const sources = new Map<Source, readonly Activity[] | undefined>();
-    let isBlocked = (_name: string): boolean => false;
     let recordCount = 0;
 
     const add = (activity: Activity): void => {
@@ -42,9 +41,7 @@ export const activityFeedService = service({
       for (const [source, cached] of sources) sources.set(source, cached ?? source());
       const listed = [retained, ...sources.values()].flatMap((activities = []) => activities);
       const all = [...new Map(listed.map((activity) => [activity.id, activity])).values()];
-      const isShown = ({ actor, mail }: Activity) => mail !== undefined || !isBlocked(actor);
-      // Filter twice, because a journey's events name the carriers, and its summary the author.
-      return group(all.filter(isShown), nara.me.name).filter(isShown).sort(byTime);
+      return group(all, nara.me.name).toSorted(byTime);
     };
 
     return {
@@ -74,10 +71,6 @@ export const activityFeedService = service({
           sources.set(source, undefined);
           nara.viewChanged();
         };
-      },
-      /** Hides the activities of blocked naras. Mail is identified by key, and is not affected. */
-      hideBlocked(predicate: typeof isBlocked): void {
-        isBlocked = predicate;
       },
       views: { activities: list },
     };

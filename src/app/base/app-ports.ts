@@ -3,7 +3,9 @@
  * it lists `appPorts` in its `needs`.
  */
 
+import type { Cancel } from "../../nara/base/ports.ts";
 import { hostPort, provide, type Service } from "../../nara/runtime/service.ts";
+import { defaultStrangerPolicy, type StrangerPolicy } from "../gate/standing.ts";
 import type { Hpke } from "./hpke.ts";
 import { noServer, type ServerApi } from "./server-api.ts";
 
@@ -32,6 +34,12 @@ export interface KeyValueStore {
   update(key: string, change: (value: unknown) => unknown): Promise<void>;
 }
 
+/** The server's policy for strangers. */
+export interface PolicySource {
+  current(): StrangerPolicy;
+  onChange(listener: () => void): Cancel;
+}
+
 export interface AppPorts {
   /** Persists the user's data on this device. Undefined keeps the data in memory. */
   readonly device: DeviceStore | undefined;
@@ -39,11 +47,8 @@ export interface AppPorts {
   readonly unreadable: Promise<readonly string[]>;
   /** Mail, device sync and lookups on the nara's own server. Default: `noServer`. */
   readonly server: ServerApi;
-  /**
-   * Returns whether the server is configured to show users only to their friends. If so, the nara
-   * neither sends nor accepts friend requests. Default: false.
-   */
-  readonly hidesStrangers: () => boolean;
+  /** Under the policy `hidden`, the nara neither sends nor accepts friend requests. */
+  readonly strangerPolicy: PolicySource;
   /**
    * Called when another device has opened the same soul more recently. The callback must make the
    * nara stop with `stopWithoutChau`. If undefined, the nara ignores other devices.
@@ -66,7 +71,7 @@ export const provideAppPorts = ({
   device,
   unreadable = Promise.resolve([]),
   server = noServer,
-  hidesStrangers = () => false,
+  strangerPolicy = { current: () => defaultStrangerPolicy, onChange: () => () => {} },
   onReplaced,
 }: AppPortsOptions): Service<AppPorts> =>
-  provide(appPorts, { device, unreadable, server, hidesStrangers, onReplaced });
+  provide(appPorts, { device, unreadable, server, strangerPolicy, onReplaced });

@@ -8,6 +8,7 @@
  * | `stranger`, under the policy `folded` | yes | shown | folded: shown after a tap |
  * | `stranger`, under the policy `hidden` | only with a generated name | removed | removed |
  * | `blocked`, `deleted` | no | removed | removed |
+ * | `deleted`, in a friend's correspondence | yes | removed | shown |
  *
  * A nara with a place may be listed and named. Its free text is whatever else it can choose, such as
  * a postcard or the reason of a tease.
@@ -26,6 +27,12 @@ export const strangerPolicies = ["shown", "folded", "hidden"] as const;
 export type StrangerPolicy = (typeof strangerPolicies)[number];
 
 export const defaultStrangerPolicy: StrangerPolicy = "folded";
+
+/** A key identifies a nara. A name does so only where the key is unknown. */
+export interface NaraReference {
+  readonly name?: string | undefined;
+  readonly key?: string | undefined;
+}
 
 export type Standing = "own" | "blocked" | "deleted" | "friend" | "resident" | "stranger";
 
@@ -62,3 +69,6 @@ export function visibilityOf(standing: Standing, policy: StrangerPolicy): Visibi
     ? { place: "if-generated", showsNickname: false, text: "removed" }
     : { place: "yes", showsNickname: true, text: applied };
 }
+
+/** A friend keeps the letters of a deleted nara. */
+export const deletedFriend: Visibility = { place: "yes", showsNickname: false, text: "shown" };

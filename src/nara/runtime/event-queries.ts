@@ -1,5 +1,6 @@
 /** Reads the ledger for services and for the library's users: filters, queries and subscriptions. */
 import * as v from "valibot";
+import type { Listeners } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { validate } from "../base/validate.ts";
 import { type EventFacts, type EventType, eventTypes, factsOf } from "../events/event-facts.ts";
@@ -77,7 +78,7 @@ export type FilteredEvent<Type extends EventType, Payload> = [Payload] extends [
 
 /**
  * Reads a nara's ledger. The ledger is subjective: it lacks what this nara has not heard, what its
- * personality ignores, and what it has forgotten.
+ * personality ignores, and what it has forgotten. The events of blocked and deleted naras are left out.
  *
  * @category Events
  */
@@ -115,11 +116,19 @@ export interface FilteredLedger<Selected> {
   matches(event: SyncEvent): boolean;
   /** Returns the matching events, oldest first. */
   find(): SyncEvent[];
-  /** Describes a matching event that is in the ledger. */
-  read(event: SyncEvent): Selected;
+  /** Describes a matching event that is in the ledger. Returns undefined if the gate omits it. */
+  read(event: SyncEvent): Selected | undefined;
+}
+
+/** Decides what a program may see of each event. The app's gate replaces `admit`. */
+export interface EventGate {
+  admit(event: LedgerEvent | ServiceEvent): LedgerEvent | ServiceEvent | undefined;
+  /** Notified when `admit` may decide otherwise. */
+  readonly changes: Listeners<void>;
 }
 
 interface ReaderState {
+  readonly eventGate: EventGate;
   readonly ledger: Ledger;
   readonly serviceKinds: Pick<ServiceKinds, "has">;
 }
@@ -143,10 +152,7 @@ export const filterSchema = {
 export const createEventReader = (state: ReaderState, stopped: AbortSignal): EventReader => ({
   events(query = {}) {
     validate({ ...filterSchema, limit: positiveInteger }, query);
-    const { find, read } = selectEvents(state, query);
-    return find()
-      .slice(-(query.limit ?? Number.POSITIVE_INFINITY))
-      .map(read);
+    return readLatest(selectEvents(state, query), query.limit);
   },
   follow(filter = {}, options = {}) {
     validate(filterSchema, filter);
@@ -166,14 +172,27 @@ export const onServiceEvent = <Payload>(
   listener: (event: FilteredEvent<EventType, Payload>) => void,
 ) => subscriberTo(state.ledger, selectEvents(state, { kind }))(listener);
 
+function readLatest<Selected>({ find, read }: FilteredLedger<Selected>, limit: number | undefined) {
+  const latestFirst: Selected[] = [];
+  for (const event of find().reverse()) {
+    if (latestFirst.length === limit) break;
+    const admitted = read(event);
+    if (admitted !== undefined) latestFirst.push(admitted);
+  }
+  return latestFirst.reverse();
+}
+
 const subscriberTo =
   <Selected>(ledger: Ledger, { matches, read }: FilteredLedger<Selected>) =>
   (listener: (event: Selected) => void) =>
-    ledger.onAdd(({ event }) => matches(event) && listener(read(event)));
+    ledger.onAdd(({ event }) => {
+      const admitted = matches(event) ? read(event) : undefined;
+      return admitted === undefined ? undefined : listener(admitted);
+    });
 
 /** @throws TypeError if no service lists the filter's `kind`, because nothing could ever match */
 export function selectEvents<Type extends EventType, Payload>(
-  { ledger, serviceKinds }: ReaderState,
+  { ledger, serviceKinds, eventGate }: ReaderState,
   filter: EventFilter<Type, Payload>,
 ): FilteredLedger<FilteredEvent<Type, Payload>> {
   const { kind } = filter;
@@ -185,9 +204,11 @@ export function selectEvents<Type extends EventType, Payload>(
       (kind ? ledger.ofKind("service") : ledger.events()).filter(matches).sort(compareEvents),
     // The cast is safe, because `Payload` is `never` exactly if the filter has no `kind`.
     read: (event) =>
-      (kind && event.kind === "service"
-        ? toServiceEvent(kind, event)
-        : toLedgerEvent(ledger, event)) as FilteredEvent<Type, Payload>,
+      eventGate.admit(
+        kind && event.kind === "service"
+          ? toServiceEvent(kind, event)
+          : toLedgerEvent(ledger, event),
+      ) as FilteredEvent<Type, Payload> | undefined,
   };
 }
 

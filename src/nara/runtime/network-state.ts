@@ -24,6 +24,7 @@ import { createIgnoredEvents, type IgnoredEvents } from "../trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
+import type { EventGate } from "./event-queries.ts";
 import type { NaraSettings } from "./settings.ts";
 import { createServiceKinds, type ServiceKinds } from "./stored-event.ts";
 import { createTrace, type Trace, type TracedOrigin } from "./trace.ts";
@@ -63,6 +64,7 @@ export interface NetworkState {
   readonly neighbourStore: NeighbourStore;
   readonly ledger: Ledger;
   readonly serviceKinds: ServiceKinds;
+  readonly eventGate: EventGate;
   readonly offlineTracker: OfflineTracker;
   readonly lives: Lives;
   readonly trust: Trust;
@@ -186,6 +188,7 @@ export function createNetworkState(
     neighbourStore,
     ledger,
     serviceKinds: createServiceKinds(),
+    eventGate: { admit: (event) => event, changes: createListeners(log) },
     offlineTracker,
     lives,
     trust,

@@ -55,6 +55,7 @@ type ExposedNetworkState = Pick<
   | "offlineTracker"
   | "ledger"
   | "serviceKinds"
+  | "eventGate"
   | "projections"
   | "ignoredEvents"
   | "drops"
@@ -194,6 +195,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     offlineTracker: networkState.offlineTracker,
     ledger: networkState.ledger,
     serviceKinds: networkState.serviceKinds,
+    eventGate: networkState.eventGate,
     projections: networkState.projections,
     ignoredEvents: networkState.ignoredEvents,
     drops,

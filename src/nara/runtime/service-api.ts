@@ -135,6 +135,13 @@ export type CommandsOf<Services, Added = unknown> = {
     : never;
 };
 
+/** The value that each of some commands returns on success. */
+export type ResultsOf<Commands> = {
+  readonly [Name in keyof Commands]: Commands[Name] extends (...args: never) => infer Returned
+    ? Extract<Awaited<Returned>, { ok: true; value: unknown }>["value"]
+    : never;
+};
+
 /** Merges the results that a command can return, and adds the failures of every command. */
 type ResultOf<Returned, Added> = Result<
   Extract<Returned, { value: unknown }>["value"],

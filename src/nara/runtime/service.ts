@@ -258,6 +258,7 @@ type SharedNetworkState = Pick<
   NetworkState,
   | "ledger"
   | "serviceKinds"
+  | "eventGate"
   | "projections"
   | "directory"
   | "keyring"

@@ -11,6 +11,7 @@ import { Hono } from "hono";
 import type { WebSocketServer } from "ws";
 import { webSockets } from "../../adapters/commonjs.ts";
 import { messageLimits } from "../../adapters/plaza/mqtt-node.ts";
+import type { StrangerPolicy } from "../../app/gate/standing.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import {
@@ -22,7 +23,6 @@ import { reconnectPath, serverHeader } from "../../shared/proxies.ts";
 import {
   type OperatorInfo,
   operatorPath,
-  type StrangerPolicy,
   strangerPolicyHeader,
 } from "../../shared/server-contract.ts";
 import { busyReason, serverBusy } from "../../tunnel/busy-reason.ts";

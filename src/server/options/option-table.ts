@@ -5,6 +5,7 @@
  */
 
 import * as v from "valibot";
+import { defaultStrangerPolicy, strangerPolicies } from "../../app/gate/standing.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import {
   type MemoryProfile,
@@ -30,11 +31,7 @@ import {
   wholeNumber,
 } from "../../relay/options/option-row.ts";
 import { relayOptionTable } from "../../relay/options/option-table.ts";
-import {
-  defaultStrangerPolicy,
-  maxContactLength,
-  strangerPolicies,
-} from "../../shared/server-contract.ts";
+import { maxContactLength } from "../../shared/server-contract.ts";
 import { limits } from "../base/limits.ts";
 import { parseNatsUrl } from "../cluster/nats-link.ts";
 import { defaultMaxUsers } from "../store/tables.ts";

@@ -5,6 +5,7 @@
 
 import { after, createSystemClock, systemTime } from "../../adapters/clock.ts";
 import { createIndexedDbStore } from "../../adapters/database.ts";
+import { trackStrangerPolicy } from "../../adapters/policy-tracker.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { createServerTime, parseDateHeader } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
@@ -23,7 +24,6 @@ import { mainWorkerName } from "../base/worker-names.ts";
 import type { NaraFactoryDeps } from "../hosted-nara/browser-ports.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "../messaging/leading-tab.ts";
 import { trackCapabilities } from "../storage/capability-tracker.ts";
-import { trackStrangerPolicy } from "../storage/policy-tracker.ts";
 import {
   createRecoveryCookie,
   noRecoveryCookie,

@@ -11,7 +11,7 @@ import type { ServiceCommands } from "../../app/services/service-list.ts";
 import type { ErrorsOf, StorageError } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, identityOf, renamedIdentity } from "../../nara/identity/identity.ts";
-import { command, shortText } from "../../nara/runtime/service-api.ts";
+import { command, type ResultsOf, shortText } from "../../nara/runtime/service-api.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
 import type { DeviceCommands } from "../hosted-nara/hosted-nara.ts";
 import type { NaraPreview } from "../messaging/messages.ts";
@@ -41,12 +41,9 @@ export type CommandName = keyof Commands;
 /** The arguments of each command. */
 export type CommandInputs = { readonly [Name in CommandName]: Parameters<Commands[Name]> };
 /** The value that each command returns on success. */
-export type CommandResults = {
-  readonly [Name in CommandName]: Extract<
-    Awaited<ReturnType<Commands[Name]>>,
-    { ok: true }
-  >["value"];
-};
+export type CommandResults = ResultsOf<Commands>;
+/** The results that come from the nara's services. */
+export type NaraResults = ResultsOf<ServiceCommands & DeviceCommands>;
 /** The failures of all commands. */
 export type CommandErrors = ErrorsOf<Commands>;
 

@@ -4,8 +4,7 @@
  *
  * The view is all that a page may know about the nara. Each page receives a snapshot of the view,
  * and then deltas. Deltas are throttled to one per display frame, but a pending delta may be sent
- * early, before a command's result. All outgoing data passes a filter for content from strangers
- * (stranger-filter.ts).
+ * early, before a command's result. All that comes from the nara passes its gate (app/gate/gate.ts).
  *
  * | event | reaction |
  * |---|---|
@@ -16,6 +15,7 @@
  * | the server's first response shows that the nara started with a skewed clock | restart the nara |
  * | a page of another build, loaded later than the host, says hello | tell the existing pages to reload, say chau, and close |
  */
+
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
@@ -34,10 +34,10 @@ import {
   type ToHost,
 } from "../messaging/messages.ts";
 import type { CapabilityTracker } from "../storage/capability-tracker.ts";
+import type { NaraResults } from "./commands.ts";
 import type { HostRuntime } from "./host-runtime.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
-import { filterDelta, filterResult, filterTrace, filterView } from "./stranger-filter.ts";
 
 interface HostDeps extends NaraRunnerDeps {
   /**
@@ -138,16 +138,16 @@ export function createHost(deps: HostDeps): Host {
   let cancelClose: Cancel | undefined;
   let outlivesPages = false;
 
-  const filteredState = (): HostState => {
+  const admittedState = (): HostState => {
     const [state, nara] = [runner.state(), runner.nara()];
     if (state.status !== "running" || !nara.ok) return state;
-    return { ...state, view: filterView(state.view, nara.value.strangers) };
+    return { ...state, view: nara.value.gate.admit(state.view) };
   };
 
   const sendState = (page: ConnectedPage): void => {
     page.updates = "everything";
     const clockOffsetMs = deps.time?.offsetMs() ?? 0;
-    const [state, capabilities] = [filteredState(), deps.capabilities.current()];
+    const [state, capabilities] = [admittedState(), deps.capabilities.current()];
     page.port.post({ type: "state", epoch, seq, state, clockOffsetMs, capabilities });
   };
 
@@ -175,9 +175,9 @@ export function createHost(deps: HostDeps): Host {
   };
 
   const runner = createNaraRunner(deps, {
-    onDelta: (delta, { strangers }) => {
+    onDelta: (delta, { gate }) => {
       if (pages.size === 0) return;
-      pendingDeltas.push(filterDelta(delta, strangers));
+      pendingDeltas.push(gate.admit(delta));
       cancelFrame ??= clock.after(frameMs, sendFrame);
     },
     onState() {
@@ -300,9 +300,12 @@ export function createHost(deps: HostDeps): Host {
         nara.value.flushView();
         sendFrame();
       }
-      const filtered =
-        result.ok && nara.ok ? ok(filterResult(name, result.value, nara.value.strangers)) : result;
-      page.port.post({ type: "result", id, result: filtered });
+      // The host's own commands concern only the user's naras.
+      const admitted =
+        result.ok && nara.ok && nara.value.commands.has(name)
+          ? ok(nara.value.gate.admitMember<NaraResults>(name, result.value))
+          : result;
+      page.port.post({ type: "result", id, result: admitted });
     } catch (error) {
       page.port.post({ type: "result", id, result: err({ code: "unexpected" }) });
       deps.log({ level: "warn", service: "host", text: `${name}: ${String(error)}`, error });
@@ -355,8 +358,8 @@ function createTraceFeed(runner: Pick<NaraRunner, "nara">) {
     if (nara === traced) return;
     stopTracing?.();
     traced = nara;
-    stopTracing = nara?.watchTrace((unfiltered) => {
-      const batch = filterTrace(unfiltered, nara.strangers);
+    stopTracing = nara?.watchTrace((entries) => {
+      const batch = nara.gate.admit(entries);
       for (const page of subscribers) page.post({ type: "trace", batch });
     });
   };

@@ -156,7 +156,7 @@ export function createNaraRunner(
         return launch(context, state, signal);
       case "running":
         cancelOnExit(state.nara.watch((delta) => onDelta(delta, state.nara)));
-        cancelOnExit(state.nara.strangers.onChange(onState));
+        cancelOnExit(state.nara.gate.onChange(onState));
         cancelOnExit(deps.cookie.follow(state.nara));
         return;
       case "on-other-device":

@@ -20,6 +20,7 @@ import { createHandover } from "../../app/device/handover.ts";
 import { ownNameService } from "../../app/device/own-name.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
+import { gateService } from "../../app/services/gate.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
 import { watchTrace } from "../../app/view/trace-view.ts";
 import { residentNews } from "../../locales/en/resident-news.ts";
@@ -35,7 +36,6 @@ import { keepUnreadableValues } from "../storage/unreadable-values.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import type { HostedNara, NaraFactory } from "./hosted-nara.ts";
-import { identifyStrangers } from "./strangers.ts";
 import { websiteVillageService } from "./website-village.ts";
 
 const maxWaitForChauMs = 3000;
@@ -82,7 +82,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         // A failed read is reported as the state of the storage.
         unreadable: keepUnreadableValues(values).catch(() => []),
         hpke: lazyHpke,
-        hidesStrangers: () => policy.current() === "hidden",
+        strangerPolicy: policy,
         // In a website village, reveal nothing about the device to other guests.
         host: isOnWebsite ? unknownHost : machine,
         ports: { ...shared, crypto, mesh: connection.mesh, plaza },
@@ -138,7 +138,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         ...nara,
         commands: nara.runtime.commands,
         userData: nara.runtime.apiOf(userDataService),
-        strangers: identifyStrangers(nara, policy),
+        gate: nara.runtime.apiOf(gateService),
         watchTrace: (listener) => watchTrace(nara, shared.clock, listener),
         setPublicWebApi,
         canReachPeers,

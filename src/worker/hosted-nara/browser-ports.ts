@@ -1,12 +1,12 @@
 import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
 import { loadMqttJs } from "../../adapters/plaza/mqtt-plaza.ts";
+import type { PolicyTracker } from "../../adapters/policy-tracker.ts";
 import { delaySubscriptions } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
 import { isConnected } from "../../app/view/view-parts.ts";
 import type { Clock, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
-import type { PolicyTracker } from "../storage/policy-tracker.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import type { HostedNara } from "./hosted-nara.ts";
 

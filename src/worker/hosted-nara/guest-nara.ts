@@ -3,11 +3,13 @@
  * A guest runs the protocol and the game. It has no user data, no relay and no server API, and
  * publishes nothing about the device.
  */
+
 import { createWebSocketPlaza } from "../../adapters/plaza/mqtt-web-socket.ts";
 import { connectOnWebsite } from "../../adapters/server-connection.ts";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { connectivityService } from "../../app/services/connectivity.ts";
+import { gateService } from "../../app/services/gate.ts";
 import { oneDeviceService } from "../../app/services/one-device.ts";
 import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { createViewableNara } from "../../app/view/viewable-nara.ts";
@@ -58,7 +60,8 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         host: unknownHost,
         ports: { ...ports, mesh: connection.mesh, plaza },
         services: [
-          provideAppPorts({ onReplaced }),
+          provideAppPorts({ onReplaced, strangerPolicy: policy }),
+          gateService,
           oneDeviceService,
           connectivityService,
           rockPaperScissorsService,
@@ -68,22 +71,16 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         ],
       });
       nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());
-      const { me, commands } = nara.runtime;
       return {
         ...nara,
-        commands,
+        commands: nara.runtime.commands,
         userData: { load: async () => ok(undefined) },
         syncNow: withoutUserData,
         addCookieKey: withoutUserData,
         unsubscribePush: withoutUserData,
         exportUserData: withoutUserData,
         importUserData: withoutUserData,
-        strangers: {
-          policy: policy.current,
-          onChange: policy.onChange,
-          isStrangerKey: (key) => key !== me.publicKey,
-          isStrangerName: (name) => name !== me.name,
-        },
+        gate: nara.runtime.apiOf(gateService),
         canReachPeers: () => canReachPeers(nara),
         watchTrace: () => () => {},
         setPublicWebApi() {},

@@ -13,6 +13,7 @@ import type { Handover, HandoverOptions } from "../../app/device/handover.ts";
 import type { ownNameService } from "../../app/device/own-name.ts";
 import type { outboxService } from "../../app/device/postcard-outbox.ts";
 import type { visitsService } from "../../app/device/visits.ts";
+import type { NaraGate } from "../../app/services/gate.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { BaseView, NaraView } from "../../app/view/view-parts.ts";
@@ -23,7 +24,6 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import { hasServer } from "../base/own-server.ts";
 import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
-import type { Strangers } from "./strangers.ts";
 import type { websiteVillageService } from "./website-village.ts";
 
 /** The services that exist only in a browser, because they use its files, database or origin. */
@@ -53,7 +53,7 @@ export interface HostedNara extends Pick<AppNara<DeviceService>, MethodsUsedByHo
   view(): HostedView;
   readonly commands: AppNara["runtime"]["commands"];
   readonly userData: Pick<UserData, "load">;
-  readonly strangers: Strangers;
+  readonly gate: NaraGate;
   watchTrace(listener: (batch: TraceBatch) => void): Cancel;
   /** Enables or disables the public web API. */
   setPublicWebApi(isPublic: boolean): void;

@@ -7,6 +7,7 @@ import * as v from "valibot";
 import { type Hand, hands } from "../../app/base/hands.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
+import { createGate } from "../../app/gate/gate.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../app/view/view-parts.ts";
 import { createListeners, type Listeners } from "../../nara/base/listeners.ts";
@@ -140,10 +141,9 @@ function createFakeNara(
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    strangers: {
-      policy: () => "shown",
-      isStrangerKey: () => true,
-      isStrangerName: () => true,
+    gate: {
+      ...createGate({ policy: () => "shown", tiesOf: () => ({}) }),
+      standingOf: () => "stranger",
       onChange: () => () => {},
     },
     syncNow: async () => ok(void calls.push("sync")),

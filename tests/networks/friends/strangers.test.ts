@@ -5,6 +5,8 @@
 
 import { beforeAll, expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
+import type { StrangerPolicy } from "../../../src/app/gate/standing.ts";
+import { gateService } from "../../../src/app/services/gate.ts";
 import { createPostcardItem } from "../../../src/app/view/album-items.ts";
 import { type TraceBatch, watchTrace } from "../../../src/app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../../src/app/view/view-parts.ts";
@@ -14,22 +16,19 @@ import { newSyncEvent, signSyncEvent } from "../../../src/nara/events/sync-event
 import { generateName } from "../../../src/nara/identity/names.ts";
 import { builtInService } from "../../../src/nara/runtime/service.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
-import type { StrangerPolicy } from "../../../src/shared/server-contract.ts";
-import {
-  filterDelta,
-  filterResult,
-  filterTrace,
-  filterView,
-} from "../../../src/worker/host/stranger-filter.ts";
-import { identifyStrangers } from "../../../src/worker/hosted-nara/strangers.ts";
 import { browserHost as host } from "../../support/lively-village.ts";
 import { realCrypto, seedOf } from "../../support/network.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
 
 const stranger = generateName("stranger");
 
-const strangersOf = (nara: AppNara, policy: StrangerPolicy) =>
-  identifyStrangers(nara, { current: () => policy, onChange: () => () => {} });
+let currentPolicy: StrangerPolicy = "folded";
+const policyOf = (current: () => StrangerPolicy) => ({ current, onChange: () => () => {} });
+
+function gateOf(nara: AppNara, policy: StrangerPolicy) {
+  currentPolicy = policy;
+  return nara.runtime.apiOf(gateService);
+}
 
 const spammer = () =>
   builtInService({
@@ -49,7 +48,7 @@ const spammer = () =>
 async function startVillage() {
   const network = await startPostNetwork();
   const { open, done, clock } = network;
-  const ana = await open("ana", { host });
+  const ana = await open("ana", { host, strangerPolicy: policyOf(() => currentPolicy) });
   const [firstView, deltas] = [ana.view(), [] as NaraViewDelta[]];
   ana.watch((delta) => deltas.push(delta));
   const trace: TraceBatch[] = [];
@@ -87,9 +86,11 @@ beforeAll(async () => {
 }, 60_000);
 
 const messagesFor = (nara: AppNara, policy: StrangerPolicy) =>
-  filterView(nara.view(), strangersOf(nara, policy)).postcards.carriedCards.map(
-    ({ message, foldedMessage }) => (foldedMessage ? { message, foldedMessage } : message),
-  );
+  gateOf(nara, policy)
+    .admit(nara.view())
+    .postcards.carriedCards.map(({ message, foldedMessage }) =>
+      foldedMessage ? { message, foldedMessage } : message,
+    );
 
 test("only the postcards of friends and residents are exempt from folding and hiding", async () => {
   const { ana, done } = village;
@@ -108,14 +109,14 @@ test("only the postcards of friends and residents are exempt from folding and hi
   const [card] = view.postcards.carriedCards;
   const carriedCards = [{ ...card!, from: { ...card!.from, role: "forwarder" as const } }];
   const forwarded = { ...view, postcards: { ...view.postcards, carriedCards } };
-  expect(filterView(forwarded, strangersOf(ana, "hidden")).postcards.carriedCards).toEqual([]);
+  expect(gateOf(ana, "hidden").admit(forwarded).postcards.carriedCards).toEqual([]);
 });
 
 test.each(["shown", "folded", "hidden"] as const)(
   "the policy %s also applies to the postcards in the activities",
   (policy) => {
     const { ana } = village;
-    const { activities, postcards } = filterView(ana.view(), strangersOf(ana, policy));
+    const { activities, postcards } = gateOf(ana, policy).admit(ana.view());
     const cards = activities.flatMap((item) => ("card" in item ? item.card : []));
     expect(new Set(cards)).toEqual(new Set([...postcards.home, ...postcards.carriedCards]));
   },
@@ -129,7 +130,7 @@ test.each([
   const view = village.ana.view();
   const [card] = view.postcards.home;
   const item = createPostcardItem({ ...card!, hops: [{ ...card!.hops[0]!, stamp: "🧨" }] }, view);
-  expect(filterResult("listAlbumItems", [item], strangersOf(village.ana, policy))).toMatchObject([
+  expect(gateOf(village.ana, policy).admitMember("listAlbumItems", [item])).toMatchObject([
     { marks: [{ stamp: shown }] },
   ]);
 });
@@ -155,11 +156,11 @@ test("no free text of a hidden stranger reaches a page", async () => {
     ["explainOpinion", await unwrap(ana.explainOpinion("ana", "spam-name"))],
   ];
   const sentToPage = (policy: StrangerPolicy): string => {
-    const strangers = strangersOf(ana, policy);
+    const gate = gateOf(ana, policy);
     const data = [
-      filterView(ana.view(), strangers),
-      deltas.map((delta) => filterDelta(delta, strangers)).reduce(withDelta, firstView),
-      results.map(([command, result]) => filterResult(command, result, strangers)),
+      gate.admit(ana.view()),
+      deltas.map((delta) => gate.admit(delta)).reduce(withDelta, firstView),
+      results.map(([command, result]) => gate.admitMember(command, result)),
     ];
     // Exclude the signed card, which only abuse reports use and no component displays.
     return JSON.stringify(data, (key, value) => (key === "signedCard" ? undefined : value));
@@ -170,7 +171,7 @@ test("no free text of a hidden stranger reaches a page", async () => {
   );
   expect(sentToPage("hidden").match(/.{0,80}spam.{0,20}/g)).toBeNull();
 
-  const { neighbours, postcards } = filterView(ana.view(), strangersOf(ana, "hidden"));
+  const { neighbours, postcards } = gateOf(ana, "hidden").admit(ana.view());
   const nicknames = Object.fromEntries(neighbours.map(({ name, nickname }) => [name, nickname]));
   expect(nicknames).toMatchObject({ ben: "Benito", [stranger]: "" });
   expect(postcards.home[0]?.hops).toHaveLength(6);
@@ -179,7 +180,7 @@ test("no free text of a hidden stranger reaches a page", async () => {
 test("the trace contains no free text of a hidden stranger, not even in a friend's name", () => {
   const { ana, trace } = village;
   const sentToPage = (policy: StrangerPolicy): string =>
-    JSON.stringify(trace.map((batch) => filterTrace(batch, strangersOf(ana, policy))));
+    JSON.stringify(trace.map((batch) => gateOf(ana, policy).admit(batch)));
   for (const text of ["spam-name", "spam reason", "spam forgery"])
     expect(sentToPage("shown")).toContain(text);
   expect(sentToPage("hidden").match(/spam.{0,80}/g)).toBeNull();
@@ -188,7 +189,7 @@ test("the trace contains no free text of a hidden stranger, not even in a friend
 
 test("friend requests are rejected on every path, and invitation links still work", async () => {
   const { open, close, done, during } = await startPostNetwork({ rejectsFriendRequests: true });
-  const options = { host, hidesStrangers: () => true };
+  const options = { host, strangerPolicy: policyOf(() => "hidden") };
   await close(await open("cleo", options));
   const [ana, ben] = [await open("ana", options), await open("ben", options)];
   expect(await during(ben.sendFriendRequest("ana"))).toMatchObject({

@@ -21,8 +21,9 @@ import { characterName, findCharacter } from "../../base/characters.ts";
 import { awaitsConnection } from "../../base/server-api.ts";
 import { collection } from "../../user-data/records.ts";
 import { type UserData, userDataService } from "../../user-data/user-data.ts";
-import { isBlocked, listFriends } from "../friends/contacts.ts";
+import { listFriends } from "../friends/contacts.ts";
 import { messages } from "../friends/conversations.ts";
+import { gateService, type NaraGate } from "../gate.ts";
 import { albumItems } from "../user-data/album.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
 import { plantDays } from "../user-data/plant.ts";
@@ -76,13 +77,14 @@ const daySchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const dreamsService = builtInService({
   name: "dreams",
   needs: {
+    gate: gateService,
     presence: presenceService,
     sync: deviceSyncService,
     userData: userDataService,
     ports: appPorts,
     withdrawals: withdrawalsService,
   },
-  setup(nara, { presence, sync, userData, ports, withdrawals }) {
+  setup(nara, { gate, presence, sync, userData, ports, withdrawals }) {
     const { me, personality } = nara;
     const { server } = ports;
     /** The day of the current visit. */
@@ -122,15 +124,16 @@ export const dreamsService = builtInService({
       userData.update((transaction) => {
         const earlierDreams = list();
         if (earlierDreams.some((dream) => dream.day === day)) return;
+        const friends = friendsByActivity(userData, gate);
         const dream = composeDream({
           publicKey: me.publicKey,
           dreamer: { name: me.name, id: me.id, aura: presence.own.aura(), personality },
           day,
           firstDay: firstDayUntil(day),
           earlierDreams,
-          occasions: occasionsIn(userData),
-          friends: friendsByActivity(userData),
-          company: company(),
+          occasions: occasionsIn(userData, friends.length),
+          friends,
+          company: company().flatMap((companion) => gate.admitItem(companion) ?? []),
         });
         transaction.set(dreams, sha256Hex(JSON.stringify(dream)).slice(0, 16), dream);
       });
@@ -139,7 +142,7 @@ export const dreamsService = builtInService({
       // A new device has no stored neighbours, so it falls back to the current ones.
       const lastCompany = storedCompany();
       if (!list().some((dream) => dream.day === day)) await pull();
-      const company = () => (lastCompany.length > 0 ? lastCompany : currentCompany(nara, userData));
+      const company = () => (lastCompany.length > 0 ? lastCompany : currentCompany(nara, gate));
       const result = day > firstDayUntil(day) ? await dreamOn(day, company) : ok(undefined);
       visitDay = day;
       nara.viewChanged();
@@ -148,7 +151,7 @@ export const dreamsService = builtInService({
 
     const rememberCompany = () =>
       userData.update((transaction) => {
-        const company = currentCompany(nara, userData);
+        const company = currentCompany(nara, gate);
         const json = JSON.stringify(company);
         if (company.length > 0 && json !== userData.local.get(companyKey))
           transaction.setLocal(companyKey, json);
@@ -197,7 +200,7 @@ export const dreamsService = builtInService({
          */
         rememberCompany: command({ takes: [], sends: false, run: rememberCompany }),
         /** Creates a dream for the current visit, unless the day already has one. */
-        takeNap: duringVisit((day) => dreamOn(day, () => currentCompany(nara, userData))),
+        takeNap: duringVisit((day) => dreamOn(day, () => currentCompany(nara, gate))),
         /**
          * Hides today's dream from the Home screen on all devices. The dream stays in the album.
          */
@@ -231,7 +234,7 @@ function parseCompanion(candidate: Companion): Companion | undefined {
  * neighbours. Only the server's residents get a nickname, because dreams are stored permanently and
  * a stranger's nickname is unmoderated text.
  */
-function currentCompany(nara: ServiceContext, userData: UserData): Companion[] {
+function currentCompany(nara: ServiceContext, gate: NaraGate): Companion[] {
   const lastContactNs = new Map<string, bigint>();
   for (const event of nara.ledger.about(nara.me.name)) {
     if (event.kind !== "social") continue;
@@ -242,7 +245,7 @@ function currentCompany(nara: ServiceContext, userData: UserData): Companion[] {
   return nara
     .neighbours()
     .filter((neighbour) => isOnline(neighbour) || lastContactNs.has(neighbour.name))
-    .filter(({ status }) => !isBlocked(userData, status.publicKey))
+    .filter(({ name }) => gate.admitItem({ name }))
     .sort((a, b) => Number(contactOf(b) - contactOf(a)))
     .flatMap(({ name, status }) => {
       const isBootstrapPeer = nara.trust.tierOf(name) === "bootstrap";
@@ -255,7 +258,7 @@ function currentCompany(nara: ServiceContext, userData: UserData): Companion[] {
     .slice(0, companySize);
 }
 
-function friendsByActivity(userData: UserData): Companion[] {
+function friendsByActivity(userData: UserData, gate: NaraGate): Companion[] {
   const activeAtMs = new Map<string, number>();
   for (const [id, { atMs }] of userData.entries(messages)) {
     const [key = ""] = id.split(" ");
@@ -263,15 +266,14 @@ function friendsByActivity(userData: UserData): Companion[] {
   }
   return listFriends(userData)
     .map(({ card }) => card)
-    .filter(({ key }) => !isBlocked(userData, key))
+    .filter((card) => gate.standingOf(card) === "friend")
     .sort((a, b) => (activeAtMs.get(b.key) ?? 0) - (activeAtMs.get(a.key) ?? 0))
     .flatMap((card) => parseCompanion(card) ?? []);
 }
 
-function occasionsIn(userData: UserData): Occasion[] {
+function occasionsIn(userData: UserData, friendCount: number): Occasion[] {
   const kinds = new Set(userData.entries(albumItems).map(([, { kind }]) => kind));
   const types = new Set(userData.entries(messages).map(([, { content }]) => content.type));
-  const friendCount = friendsByActivity(userData).length;
   const conditions: readonly (readonly [Occasion, boolean])[] = [
     ["game", kinds.has("game") || types.has("move")],
     ["postcard", kinds.has("postcard")],

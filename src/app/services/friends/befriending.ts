@@ -104,7 +104,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
   };
 
   const sendFriendRequest = async (name: string) => {
-    if (nara.hidesStrangers()) return err({ code: "friend-requests-off" });
+    if (nara.strangerPolicy.current() === "hidden") return err({ code: "friend-requests-off" });
     const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
     const hasNoUser = flair && !flair.includes(browserBadge);
     if (hasNoUser || nara.supportOf(name, directMail) === "unsupported")

@@ -16,6 +16,7 @@ import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { isUnreadable } from "../../base/server-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
+import type { Contacts } from "../gate.ts";
 import { type Invitation, invitationSchema } from "./invitation.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
 import type { SealedBox } from "./sealed-box.ts";
@@ -146,6 +147,30 @@ export function deleteRequestFrom(userData: UserData, transaction: Transaction, 
 
 export const isBlocked = (userData: UserData, key: string): boolean =>
   userData.get(blockedNaras, key) !== undefined;
+
+/** Presents the friends and blocks to the gate. */
+export function indexContacts(userData: UserData): Contacts {
+  let keys: ReadonlyMap<string, string> | undefined;
+  for (const changed of [friendships, profiles, blockedNaras])
+    userData.watch(changed, () => {
+      keys = undefined;
+    });
+  return {
+    isFriend: (key) => userData.get(friendships, key) !== undefined,
+    isBlocked: (key) => isBlocked(userData, key),
+    keyOf(name) {
+      keys ??= new Map([
+        ...listFriends(userData).map(({ card }) => [card.name, card.key] as const),
+        ...userData.entries(blockedNaras).map(([key, blocked]) => [blocked, key] as const),
+      ]);
+      return keys.get(name);
+    },
+    onChange(listener) {
+      userData.watch(friendships, listener);
+      userData.watch(blockedNaras, listener);
+    },
+  };
+}
 
 export const readPats = (userData: UserData): Pats =>
   userData.get(receivedPats, "all") ?? { pats: [], patCount: 0 };

@@ -2,6 +2,7 @@
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
+import type { NaraGate } from "../gate.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import {
   blockedCards,
@@ -9,7 +10,6 @@ import {
   deletedFriends,
   type Friend,
   type FriendsContext,
-  findFriend,
   isBlocked,
   listFriends,
   listOpenInvitations,
@@ -135,8 +135,8 @@ export interface InvitationView {
  */
 export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
   /**
-   * The nara's profile at the time of blocking, if it was known. While `FriendsView.hidesStrangers`
-   * is true, only friends have a profile here.
+   * The nara's profile at the time of blocking, if it was known. A deleted nara has none, and
+   * neither has a stranger while `FriendsView.hidesStrangers` is true.
    */
   readonly card?: NaraCard | undefined;
 }
@@ -147,7 +147,7 @@ export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
  * @category View
  */
 export interface FriendsView extends Pats {
-  /** All friends, oldest friendship first. */
+  /** The friends who are not blocked, oldest friendship first. */
   readonly all: readonly FriendView[];
   /**
    * The unexpired invitations that this nara has created. `askedKey` is the recipient of a friend
@@ -165,9 +165,9 @@ export interface FriendsView extends Pats {
    */
   readonly hidesStrangers: boolean;
   readonly blocked: readonly BlockedView[];
-  /** Recent messages from unblocked friends, oldest first. The text of letters is omitted. */
+  /** Recent messages from friends, oldest first. The text of letters is omitted. */
   readonly news: readonly FriendMessageView[];
-  /** The number of unread letters from unblocked friends. */
+  /** The number of unread letters from friends. */
   readonly unreadLetters: number;
   readonly mailbox: MailboxState;
 }
@@ -176,6 +176,7 @@ interface FriendsViewDeps {
   readonly conversations: Conversations;
   readonly remoteFriends: RemoteFriends;
   readonly mailbox: Mailbox;
+  readonly gate: NaraGate;
   myCard(): NaraCard;
 }
 
@@ -294,10 +295,12 @@ const newsOf = (conversations: Conversations, key: string): readonly FriendMessa
 
 export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): FriendsView {
   const { userData, clock } = nara;
-  const { conversations, mailbox, myCard } = deps;
-  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), nara.hidesStrangers()];
-  const all = listFriends(userData).map((friend) => friendView(friend, userData, deps));
-  const unblocked = all.filter((friend) => !friend.isBlocked);
+  const { conversations, gate, mailbox, myCard } = deps;
+  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), nara.strangerPolicy.current() === "hidden"];
+  // The gate would omit a blocked friend, but its messages must not be counted either.
+  const all = listFriends(userData)
+    .filter(({ card }) => gate.standingOf(card) !== "blocked")
+    .map((friend) => friendView(friend, userData, deps));
   return {
     all,
     invitations: listOpenInvitations(userData, nowMs).map((invitation) => ({
@@ -312,14 +315,13 @@ export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): Friend
     blocked: userData.entries(blockedNaras).map(([key, name]) => ({
       key,
       name,
-      card:
-        hidesStrangers && !findFriend(userData, key) ? undefined : userData.get(blockedCards, key),
+      card: userData.get(blockedCards, key),
     })),
-    news: unblocked
+    news: all
       .flatMap(({ key }) => newsOf(conversations, key))
       .sort((a, b) => a.atMs - b.atMs)
       .slice(-maxNews),
-    unreadLetters: unblocked.reduce((sum, friend) => sum + friend.unreadLetters, 0),
+    unreadLetters: all.reduce((sum, friend) => sum + friend.unreadLetters, 0),
     ...readPats(userData),
     mailbox: mailbox.state(),
   };

@@ -21,6 +21,7 @@ import { type Hand, hands } from "../../base/hands.ts";
 import { awaitsConnection } from "../../base/server-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
+import { gateService } from "../gate.ts";
 import { naraCacheService } from "../nara-cache.ts";
 import { withdrawalsService } from "../withdrawals.ts";
 import { befriendingCommands } from "./befriending.ts";
@@ -32,6 +33,7 @@ import {
   type FriendsContext,
   findFriend,
   friendships,
+  indexContacts,
   isBlocked,
   maxBlocked,
   profiles,
@@ -70,12 +72,13 @@ export const friendsService = builtInService({
   needs: {
     feed: activityFeedService,
     cache: naraCacheService,
+    gate: gateService,
     withdrawals: withdrawalsService,
     ...mailSenderNeeds,
   },
   messages: [directMail],
   setup(context, needs) {
-    const { feed, presence, sync, userData } = needs;
+    const { feed, gate, presence, sync, userData } = needs;
     const { nara, myCard, conversations, mailbox, outbox } = createMailSender(context, needs);
     const { me, server } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
@@ -96,15 +99,12 @@ export const friendsService = builtInService({
       void mailReceiver.receiveDirect(payload.sealed);
       return {};
     });
-    const view = () => friendsView(nara, { conversations, remoteFriends, mailbox, myCard });
+    const view = () => friendsView(nara, { conversations, remoteFriends, mailbox, gate, myCard });
     userData.onChange(nara.viewChanged);
-    userData.onChange(feed.addSource(() => listMailActivities(view(), me.name)));
-    // The name of a blocked nara may have passed to another key.
-    feed.hideBlocked((name) => {
-      const key = context.keyring.keyOf(name);
-      if (key !== undefined) return isBlocked(userData, key);
-      return userData.entries(blockedNaras).some(([, blockedName]) => blockedName === name);
-    });
+    const refreshActivities = feed.addSource(() => listMailActivities(view(), me.name));
+    userData.onChange(refreshActivities);
+    gate.onChange(refreshActivities);
+    gate.useContacts(indexContacts(userData));
 
     const takePats = async (): Promise<void> => {
       if (!userData.isPersistent || !(await sync.ensurePulled()) || sync.hasGaps()) return;

@@ -13,6 +13,13 @@ import { activityOf } from "../../activity/event-activity.ts";
 
 export type RelationshipView = ReturnType<typeof describeRelationship>;
 
+export const noRelationship: RelationshipView = {
+  sinceMs: 0,
+  teases: { byMe: 0, ofMe: 0 },
+  postcardsPassedOn: 0,
+  opinionOfMe: 0,
+};
+
 /** Summarises the interactions between this nara and the nara `name`. */
 export function describeRelationship(
   name: string,

@@ -9,16 +9,17 @@ import { wholeNumber } from "../../../nara/base/schemas.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { coordinatesService } from "../../../nara/services/coordinates/coordinates.ts";
+import { gateService } from "../gate.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
-import { describeRelationship, distances, lifeViewOf } from "./details.ts";
+import { describeRelationship, distances, lifeViewOf, noRelationship } from "./details.ts";
 import { type EventQuery, eventPage, eventQuery } from "./event-pages.ts";
 import { explainBeliefs, explainEvent } from "./explanations.ts";
 import { describeUptime } from "./uptime-evidence.ts";
 
 export const recallService = builtInService({
   name: "recall",
-  needs: { coordinates: coordinatesService, ownClout: ownCloutService },
-  setup(nara, { coordinates, ownClout }) {
+  needs: { coordinates: coordinatesService, gate: gateService, ownClout: ownCloutService },
+  setup(nara, { coordinates, gate, ownClout }) {
     return {
       commands: {
         recallEvents: query([eventQuery], (wanted: EventQuery) => eventPage(wanted, nara)),
@@ -32,7 +33,12 @@ export const recallService = builtInService({
           takes: [shortText],
           sends: false,
           run: async (name: string) =>
-            ok(describeRelationship(name, await ownClout.opinionOf(name), nara)),
+            // The gate cannot tell whom mere counts are about.
+            ok(
+              gate.admitItem({ name })
+                ? describeRelationship(name, await ownClout.opinionOf(name), nara)
+                : noRelationship,
+            ),
         }),
         describeUptime: query([shortText], (name: string) => describeUptime(name, nara)),
         describeLife: command({

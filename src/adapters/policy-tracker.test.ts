@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createInMemoryStore } from "../../adapters/database.ts";
+import { createInMemoryStore } from "./database.ts";
 import { trackStrangerPolicy } from "./policy-tracker.ts";
 
 test("the last known policy applies when offline, and after a response without the header", async () => {

@@ -1,30 +1,30 @@
-/** Tracks the server's policy for content from strangers (host/stranger-filter.ts). */
+/** Tracks the server's policy for content from strangers (app/gate/standing.ts). */
 
-import type { KeyValueStore } from "../../app/base/app-ports.ts";
-import { createListeners } from "../../nara/base/listeners.ts";
-import type { Cancel } from "../../nara/base/ports.ts";
+import type { KeyValueStore, PolicySource } from "../app/base/app-ports.ts";
 import {
   defaultStrangerPolicy,
-  parseStrangerPolicy,
   type StrangerPolicy,
-} from "../../shared/server-contract.ts";
+  strangerPolicies,
+} from "../app/gate/standing.ts";
+import { createListeners } from "../nara/base/listeners.ts";
 
 const storageKey = "stranger policy";
 
 /**
  * Tracks the current policy. It is persisted, so that it also applies when the app starts offline.
  */
-export interface PolicyTracker {
+export interface PolicyTracker extends PolicySource {
   /** Resolves when the stored policy has been loaded. */
   readonly loaded: Promise<void>;
-  current(): StrangerPolicy;
   /**
    * Updates the policy from a response header. A missing or invalid header, as on a proxy's error
    * page, is ignored.
    */
   update(header: string | null): void;
-  onChange(listener: () => void): Cancel;
 }
+
+const parseStrangerPolicy = (value: unknown): StrangerPolicy | undefined =>
+  strangerPolicies.find((policy) => policy === value);
 
 export function trackStrangerPolicy(values: Pick<KeyValueStore, "get" | "set">): PolicyTracker {
   const changes = createListeners<void>();
