@@ -10,6 +10,7 @@ import type {
   Score,
 } from "../../app/view/view.ts";
 import type { ShownName } from "../../shared/display-name.ts";
+import { formatPoints } from "../formats.ts";
 import { type Phrase, phrase, plain, type ShownText } from "../phrase.ts";
 import { common } from "./common.ts";
 
@@ -318,10 +319,13 @@ export const clout = {
   /** Follows the reasons, if a limit has changed them. */
   limit({ source, effect, points }: CloutLimit) {
     const amount =
-      points === 0 ? "nothing" : `at most ${points} ${points === 1 ? "point" : "points"}`;
-    if (source === "own")
-      return `A limit applies: teases, and whatever else a new nara reports about itself, earn ${amount} for now. Coming back on other days raises that, up to 10.`;
-    return `A limit applies: what other new naras report ${effect === "gain" ? "adds" : "takes away"} ${amount}.`;
+      points === 0
+        ? "nothing"
+        : `at most ${formatPoints(points)} ${points === 1 ? "point" : "points"}`;
+    if (source === "strangers")
+      return `A limit applies: what other visitors report ${effect === "gain" ? "or ask for adds" : "takes away"} ${amount}.`;
+    const growth = points < 10 ? " Coming back on other days raises that, up to 10." : "";
+    return `A limit applies: teases, and whatever else a visitor reports about itself, earn ${amount}.${growth}`;
   },
   objections: {
     chill: (giver: ShownName) => phrase`${giver} is too chill to care`,

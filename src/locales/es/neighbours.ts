@@ -1,5 +1,6 @@
 import type { BlindSpot } from "../../app/view/view.ts";
 import type * as english from "../en/neighbours.ts";
+import { formatPoints } from "../formats.ts";
 import { phrase, plain } from "../phrase.ts";
 import { common } from "./common.ts";
 
@@ -256,11 +257,14 @@ export const clout: typeof english.clout = {
     unseen: (giver) => phrase`puede que ${giver} recuerde otros eventos`,
   },
   limit({ source, effect, points }) {
-    const most = `como mucho ${points} ${points === 1 ? "punto" : "puntos"}`;
+    const most = `como mucho ${formatPoints(points)} ${points === 1 ? "punto" : "puntos"}`;
     const say = (verb: string) => (points === 0 ? `no ${verb} nada` : `${verb} ${most}`);
-    if (source === "own")
-      return `Hay un límite: por ahora, lo que un nara nuevo cuenta por su parte, como sus bromas, ${say("suma")}. Si vuelve otros días, el límite sube hasta 10.`;
-    return `Hay un límite: lo que cuentan otros naras nuevos ${say(effect === "gain" ? "suma" : "resta")}.`;
+    if (source === "strangers")
+      return effect === "gain"
+        ? `Hay un límite: lo que cuentan o piden otros visitantes ${say("suma")}.`
+        : `Hay un límite: lo que cuentan otros visitantes ${say("resta")}.`;
+    const growth = points < 10 ? " Si vuelve otros días, el límite sube hasta 10." : "";
+    return `Hay un límite: lo que un visitante cuenta por su parte, como sus bromas, ${say("suma")}.${growth}`;
   },
   objections: {
     chill: (giver) => phrase`a ${giver} le da igual: se lo toma todo con calma`,

@@ -449,6 +449,11 @@ export interface MeshTransport {
   /** Returns this nara's bootstrap peers. Absent if it has none. */
   readonly bootstrapPeers?: () => readonly BootstrapPeer[];
   /**
+   * Returns false only for a nara that is certainly no client of this nara's server. Present only
+   * for the residents of a server.
+   */
+  readonly mayBeVisitor?: (name: string) => boolean;
+  /**
    * Registers a signed chau event as a last will. The relay publishes the will if this nara
    * disconnects without saying chau. Replaces the previous will; undefined clears it. Absent if
    * there is no relay.

@@ -6,7 +6,8 @@
  * Terms (docs/explanation/trust-and-life.md):
  * - A nara is "unknown" if this nara does not have its key.
  * - A "newcomer" is known but not yet trusted. After ten minutes online, it has "stayed".
- *   If it is seen again after a day, it has "returned".
+ *   If it is seen again after a day, it has "returned". For social events, every nara whose clout
+ *   is limited remains a newcomer, or it could erase the clout that it cannot take away.
  * - "Hearsay" is an unsigned event for which a peer vouches. All observations by Go naras are
  *   hearsay.
  * - A checkpoint is "proven" if enough trusted voters signed it, and is hearsay otherwise.
@@ -49,7 +50,9 @@ export interface KnownNaras {
   readonly isKnown?: ((name: string) => boolean) | undefined;
   readonly tierOf?: TierOf | undefined;
   readonly isBlocked?: ((name: string) => boolean) | undefined;
-  /** Returns the whole days between a nara's first and latest appearance. */
+  /** Returns whether the limits of projections/clout-limits.ts apply to another nara. */
+  readonly hasLimitedClout?: ((name: string) => boolean) | undefined;
+  /** Returns the days between a nara's first and latest appearance. */
   readonly daysKnownOf?: ((name: string) => number) | undefined;
 }
 
@@ -115,6 +118,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
     isKnown = () => true,
     tierOf = trustAll,
     daysKnownOf = () => 0,
+    hasLimitedClout = () => false,
   } = deps;
   const ranks = createColumn(Uint8Array);
   /**
@@ -159,8 +163,8 @@ export function createEvictionQueue(deps: EvictionDeps) {
 
   const verifiedGroupOf = (newcomer: string | undefined): number => {
     if (newcomer === undefined) return others;
-    if (daysKnownOf(newcomer) > 0) return aboutReturned;
-    return tierOf(newcomer) === "stayed" ? aboutStayed : aboutNewcomers;
+    if (daysKnownOf(newcomer) >= 1) return aboutReturned;
+    return tierOf(newcomer) === "new" ? aboutNewcomers : aboutStayed;
   };
 
   /**
@@ -169,7 +173,9 @@ export function createEvictionQueue(deps: EvictionDeps) {
   const classify = (event: SyncEvent, trust: EventTrust) => {
     const names = mentionsOf(event);
     /** The author comes first in `names`, and so takes precedence. */
-    const newcomer = names.find(isNewcomer);
+    const newcomer = names.find(
+      (name) => isNewcomer(name) || (event.kind === "social" && hasLimitedClout(name)),
+    );
     const ownGroup = unverifiedGroupOf(event, trust, names) ?? verifiedGroupOf(newcomer);
     const isOfNewcomer = hasOwners(ownGroup);
     const priority = isOfNewcomer

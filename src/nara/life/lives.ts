@@ -73,7 +73,7 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
    * life. This reads a cached value, so it is much faster than `lifeOf`.
    */
   onlineMinutesOf(name: string): number;
-  /** Returns the whole days between a nara's start and its last sighting, from the same cache. */
+  /** Returns the days between a nara's start and its last sighting, from the same cache. */
   daysKnownOf(name: string): number;
   /**
    * Returns the time of the latest proven checkpoint about a nara in Unix seconds, even if the
@@ -154,7 +154,7 @@ export function createLives(deps: LivesDeps): Lives {
     onlineMinutesOf: (name) => Math.floor(creditedMsOf(find(name)?.folded ?? unknownLife) / 60_000),
     daysKnownOf(name) {
       const { startMs, lastSeenMs } = find(name)?.folded ?? unknownLife;
-      return startMs > 0 ? Math.max(0, Math.floor((lastSeenMs - startMs) / 1000 / dayS)) : 0;
+      return startMs > 0 ? Math.max(0, (lastSeenMs - startMs) / 1000 / dayS) : 0;
     },
     lastCheckpointSOf: (name) => recordOf(name).lastCheckpointS,
     has: (name) => find(name) !== undefined,

@@ -1,16 +1,27 @@
 /**
- * Limits the clout that naras can give or take before they are trusted (promise 5). Keys are free,
- * so the limits apply to the nara that receives the clout, however many keys have signed.
+ * Limits the clout that a nara can give or take unless it is believed in full (promise 5). Keys are
+ * free, and so is time online, so the limits apply to the nara that receives the clout.
+ *
+ * | where | believed in full |
+ * |---|---|
+ * | on a server's own plaza | the residents. Any client can pose as a Go nara there |
+ * | with residents on an external broker | the residents, and the trusted naras that the relay hears through that broker |
+ * | among equal peers | the trusted naras |
  *
  * | source | the events | count for |
  * |---|---|---|
- * | `trusted` | are signed by a trusted nara, and not as a service for an untrusted one | what the protocol's formula says |
- * | `own` | are signed likewise by the untrusted nara that they credit, such as its teases | at most its allowance, which grows with its age |
+ * | `trusted` | are signed by a nara that is believed in full, and not as a service for one that is not | what the protocol's formula says |
+ * | `own` | are signed likewise by any other nara that they credit, such as its teases | at most its allowance, which grows with its age |
  * | `strangers` | are all others | at most a point either way |
  *
- * A limit applies to a sum, so neither the events' dates nor their order of arrival can evade it.
- * Only a nara itself can sign its own events, so nobody else can use up its allowance. The reference
- * has no limits (docs/reference/differences.md, Social life).
+ * Invariants:
+ * 1. Where there are residents, no visitor is believed in full, whatever its tier.
+ * 2. So all visitors together move another nara's clout by at most a point, and each its own by at
+ *    most its allowance. Time online changes neither bound, and the allowance grows gradually.
+ * 3. A limit applies to a sum, so neither the events' dates nor their order of arrival can evade it.
+ * 4. Only a nara itself can sign its own events, so nobody else can use up its allowance.
+ *
+ * The reference has no limits (docs/reference/differences.md, Social life).
  */
 
 import type { Personality } from "../identity/appearance.ts";
@@ -19,8 +30,8 @@ export type CloutSource = "trusted" | "own" | "strangers";
 
 /** What the limits need to know about other naras. */
 export interface CloutTrust {
-  /** Returns whether a nara is trusted. Unlike in `tierOf`, this nara is not trusted automatically. */
-  hasEarnedTrust(name: string): boolean;
+  /** Returns whether what a nara signs counts without limits. This nara is no exception. */
+  isBelievedInFull(name: string): boolean;
   /** Returns the limits that a giver applies to a nara's clout (trust/clout-allowance.ts). */
   cloutLimitsOf(name: string, giver: Personality): CloutLimits;
 }
@@ -34,10 +45,10 @@ export interface EventParties {
 export function sourceOf(
   recipient: string,
   { signer, client }: EventParties,
-  { hasEarnedTrust }: CloutTrust,
+  { isBelievedInFull }: CloutTrust,
 ): CloutSource {
-  if (client !== undefined && !hasEarnedTrust(client)) return "strangers";
-  if (hasEarnedTrust(signer)) return "trusted";
+  if (client !== undefined && !isBelievedInFull(client)) return "strangers";
+  if (isBelievedInFull(signer)) return "trusted";
   return signer === recipient ? "own" : "strangers";
 }
 

@@ -109,6 +109,7 @@ export function createNetworkState(
     keyOf: keyring.keyOf,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
     tierOf,
+    hasLimitedClout: (name) => name !== me.name && !trust.isBelievedInFull(name),
     daysKnownOf: (name) => lives.daysKnownOf(name),
     log,
   });
@@ -150,6 +151,7 @@ export function createNetworkState(
     clock,
     keyring,
     bootstrapPeers,
+    mayBeVisitor: ports.mesh.mayBeVisitor,
     isIsolated: () => isInIsolatedVillage(ports.mesh),
   });
   const eventListeners = createListeners<SyncEvent>(log);

@@ -17,6 +17,8 @@ import type { Trust } from "./trust.ts";
 export interface Acquaintance extends IdOwner {
   readonly id: string | undefined;
   readonly isTrusted: boolean;
+  /** See projections/clout-limits.ts. */
+  readonly isBelievedInFull?: boolean;
   readonly life: LifeSummary;
 }
 
@@ -44,6 +46,7 @@ export const listAcquaintances = (
       publicKey: keyring.keyOf(name) ?? "",
       id: keyring.idOf(name),
       isTrusted: isTrustedTier(trust.tierOf(name)),
+      isBelievedInFull: trust.isBelievedInFull(name),
       life: lives.summaryOf(name),
     }));
 
@@ -66,6 +69,7 @@ export const acquaintanceType = convertedType(
     public_key: text,
     id: omitEmpty(text),
     trusted: omitEmpty(bool),
+    believed: omitEmpty(bool),
     online: omitEmpty(text),
     start_ms: omitEmpty(safeInt),
     restarts: omitEmpty(safeInt),
@@ -79,6 +83,7 @@ export const acquaintanceType = convertedType(
     publicKey: canonicalBase64(wire.public_key),
     id: wire.id || undefined,
     isTrusted: wire.trusted,
+    isBelievedInFull: wire.believed,
     life: {
       online: parseOnlineState(wire.online),
       startMs: wire.start_ms,
@@ -89,11 +94,12 @@ export const acquaintanceType = convertedType(
       lastSeenMs: wire.last_seen_ms,
     },
   }),
-  ({ name, publicKey, id, isTrusted, life }) => ({
+  ({ name, publicKey, id, isTrusted, isBelievedInFull = false, life }) => ({
     name,
     public_key: publicKey,
     id: id ?? "",
     trusted: isTrusted,
+    believed: isBelievedInFull,
     online: life.online ?? "",
     start_ms: life.startMs,
     restarts: life.restarts,

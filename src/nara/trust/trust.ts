@@ -12,7 +12,7 @@
  * | new | all others |
  */
 import type { BootstrapPeer, Clock } from "../base/ports.ts";
-import { isTrustedTier, type TierOf, type TrustTier, trustTiers } from "../base/tiers.ts";
+import { type TierOf, type TrustTier, trustTiers } from "../base/tiers.ts";
 import type { CloutTrust } from "../projections/clout-limits.ts";
 import { limitsFor } from "./clout-allowance.ts";
 import type { Keyring } from "./keyring.ts";
@@ -144,7 +144,12 @@ export interface Trust extends CloutTrust {
    */
   policy(): BootstrapPolicy;
   /** Replaces the list of the naras that the bootstrap peers trust. */
-  setRecommended(naras: readonly BootstrapPeer[]): void;
+  setRecommended(naras: readonly Recommendation[]): void;
+}
+
+export interface Recommendation extends BootstrapPeer {
+  /** Whether the bootstrap peers also apply no limits to the clout from this nara. */
+  readonly isBelievedInFull?: boolean;
 }
 
 export interface TrustDeps {
@@ -155,6 +160,8 @@ export interface TrustDeps {
   bootstrapPeers(): readonly BootstrapPeer[];
   /** See `isInIsolatedVillage`. */
   isIsolated(): boolean;
+  /** See `MeshTransport`. */
+  readonly mayBeVisitor?: ((name: string) => boolean) | undefined;
   onlineMinutesOf(name: string): number;
   daysKnownOf(name: string): number;
 }
@@ -169,10 +176,11 @@ export function createTrust({
   keyring,
   bootstrapPeers,
   isIsolated,
+  mayBeVisitor,
   onlineMinutesOf,
   daysKnownOf,
 }: TrustDeps): Trust {
-  let keysOfRecommended: ReadonlyMap<string, string> = new Map();
+  let recommended: ReadonlyMap<string, Recommendation> = new Map();
   // The end of the initial trust window. Undefined until the first peer's key is pinned.
   let trustsUntilMs: number | undefined;
   keyring.onKeyPinned(() => {
@@ -188,7 +196,7 @@ export function createTrust({
     if (all.some((peer) => peer.name === name && peer.publicKey === publicKey)) return "bootstrap";
     const isVouchedFor =
       all.length > 0
-        ? keysOfRecommended.get(name) === publicKey
+        ? recommended.get(name)?.publicKey === publicKey
         : name === me || isInInitialWindow(keyring.pinnedAtMs(name));
     const minutes = onlineMinutesOf(name);
     if (isVouchedFor || minutes >= minutesToBeTrusted) return "trusted";
@@ -201,7 +209,15 @@ export function createTrust({
 
   return {
     tierOf,
-    hasEarnedTrust: (name) => isTrustedTier(earnedTierOf(name)),
+    isBelievedInFull(name) {
+      const tier = earnedTierOf(name);
+      if (tier !== "trusted") return tier === "bootstrap";
+      // A resident learns from its relay who may be a visitor, and a page from the residents.
+      if (mayBeVisitor !== undefined) return !mayBeVisitor(name);
+      if (bootstrapPeers().length === 0) return true;
+      const { publicKey, isBelievedInFull = false } = recommended.get(name) ?? {};
+      return isBelievedInFull && publicKey === keyring.keyOf(name);
+    },
     cloutLimitsOf: (name, giver) => limitsFor(giver, daysKnownOf(name)),
     mostTrustedFirst: (a, b) =>
       trustTiers.indexOf(tierOf(b)) - trustTiers.indexOf(tierOf(a)) ||
@@ -218,7 +234,7 @@ export function createTrust({
         : isolatedPolicies.otherBootstrapPeer;
     },
     setRecommended(naras) {
-      keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));
+      recommended = new Map(naras.map((nara) => [nara.name, nara]));
     },
   };
 }

@@ -24,7 +24,7 @@ import { claimNamesOfBroker } from "./name-claims.ts";
 import { readStatement } from "./statements.ts";
 import type { Uplink } from "./uplink.ts";
 
-export interface PlazaIdentities extends Pick<IdentityGuard, "forget"> {
+export interface PlazaIdentities extends Pick<IdentityGuard, "forget" | "isOnBroker"> {
   /**
    * Returns the check for the messages of one client, which resolves with the payload to forward. It
    * must be called for one message at a time.
@@ -128,6 +128,7 @@ export function createPlazaIdentities(
     },
     observeResident: (topic, payload) => observe(topic, payload, "server"),
     forget: guard.forget,
+    isOnBroker: guard.isOnBroker,
   };
 }
 

@@ -58,6 +58,8 @@ export interface RelayPlaza extends Plaza {
   readonly lastWills: LastWills;
   /** Returns the unauthenticated name of each client, or undefined for a client without one. */
   clientNames(): readonly (string | undefined)[];
+  /** Returns whether a nara's latest signed message came from another client of the external broker. */
+  isOnBroker(name: string): boolean;
   /** Returns why the plaza is unavailable, or undefined if it is available. */
   outageReason(): string | undefined;
   forget(erased: ErasedNaras): void;
@@ -326,6 +328,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     admit,
     lastWills,
     clientNames: () => [...clients.values()].map(({ name }) => name),
+    isOnBroker: (name) => identities?.isOnBroker(name) ?? false,
     outageReason,
     forget: (erased) => identities?.forget(erased),
     flush,

@@ -229,6 +229,9 @@ function runVillage(
    */
   const usesServer = (name: string): boolean =>
     relay.hasVisitor(name) && (isInCluster || plaza.clientNames().includes(name));
+  /** In a cluster, the visitors of the other servers arrive through the external broker too. */
+  const mayBeVisitor = (name: string): boolean =>
+    !keys.some((resident) => resident.name === name) && (isInCluster || !plaza.isOnBroker(name));
   const entertainers = createEntertainers({
     clock,
     random,
@@ -262,7 +265,7 @@ function runVillage(
     meshOf(identity) {
       const mesh = relay.connectResident({ ...bootstrapPeerOf(crypto, identity), village }, keys);
       afterChau.push(mesh.leave);
-      return mesh;
+      return { ...mesh, mayBeVisitor };
     },
     onJoined(resident) {
       lookUps.add(resident);

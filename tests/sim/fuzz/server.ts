@@ -83,6 +83,10 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
     return cancelAll([plaza.block(name), () => count(-1)]);
   };
 
+  const mayBeVisitor = (name: string): boolean =>
+    !residents.some((resident) => resident.name === name) &&
+    (hasOwnPlaza || ours.some((nara) => nara.name === name));
+
   const add = (
     name: string,
     role: "resident" | "page",
@@ -102,7 +106,11 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
           transport.unreachableReason() === undefined
             ? ours.filter((owner) => names.includes(owner.name)).map(toHint)
             : undefined;
-        const mesh = { ...transport, findOwners, ...(role === "page" && { setLastWill }) };
+        const mesh = {
+          ...transport,
+          findOwners,
+          ...(role === "page" ? { setLastWill } : { mayBeVisitor }),
+        };
         return create({ ...deps, ports: { ...deps.ports, mesh } });
       },
     });

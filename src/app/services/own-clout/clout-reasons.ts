@@ -10,7 +10,7 @@ import type { BlindSpot } from "./blind-spots.ts";
 export const cloutTopics = ["postcard", "lost-postcard", "tease", "kept-note", "news"] as const;
 export type CloutTopic = (typeof cloutTopics)[number];
 
-/** A limit on the clout from untrusted naras (nara/projections/clout-limits.ts). */
+/** A limit on the clout from visitors (nara/projections/clout-limits.ts). */
 export interface CloutLimit {
   readonly source: Exclude<CloutSource, "trusted">;
   readonly effect: "gain" | "loss";

@@ -95,7 +95,7 @@ test.each(["ann", "twin"])(
   "%s's explanation names the limits that apply, and still adds up",
   (name) => {
     const trust = {
-      hasEarnedTrust: (signer: string) => signer === "twin",
+      isBelievedInFull: (signer: string) => signer === "twin",
       cloutLimitsOf: () => ({ allowance: 3, strangerGain: 1, strangerLoss: 1 }),
     };
     const { nara, giver, add } = createAnn(50, 50, trust);

@@ -363,7 +363,7 @@ export function explainOpinion(
     /** The number and the points of the known events that the giver does not discard, listed or not. */
     eventCount,
     eventPoints,
-    /** What the limits on untrusted naras add to `eventPoints`. */
+    /** What the limits add to `eventPoints`. */
     limitPoints: sumPoints(terms) - eventPoints,
     limits: findLimits(terms, clout.limitsOf(subject, personality)),
     events: [...stored, ...ignored]

@@ -63,7 +63,7 @@ export const opinions = {
   disliked: "didn't like it",
   averaged: "assuming an average reaction",
   unlisted: (count: number) => (count === 1 ? "1 more event" : `${count} more events`),
-  limit: "Limit for new naras",
+  limit: "Limit for visitors",
   total: "Total",
   traits: ({ sociability, chill, agreeableness }: Personality, halfLifeHours: number) =>
     `Sociability (${sociability} of 100) makes events count more, and chill (${chill}) makes them count less. Agreeableness (${agreeableness}) softens some teases if it is high. A nara's soul decides which jokes it likes. An event loses half its weight every ${halfLifeHours} hours.`,

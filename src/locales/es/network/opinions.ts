@@ -49,7 +49,7 @@ export const opinions: typeof english.opinions = {
   disliked: "no le gustó",
   averaged: "suponiendo una reacción media",
   unlisted: (count) => (count === 1 ? "1 evento más" : `${count} eventos más`),
-  limit: "Límite para naras nuevos",
+  limit: "Límite para visitantes",
   total: "Total",
   traits: ({ sociability, chill, agreeableness }, halfLifeHours) =>
     `La sociabilidad (${sociability} de 100) da más peso a los eventos, y la calma (${chill}) se lo quita. La amabilidad (${agreeableness}), si es alta, suaviza algunas bromas. El alma de cada nara decide cuáles le hacen gracia. Un evento pierde la mitad de su peso cada ${halfLifeHours} horas.`,

@@ -55,7 +55,7 @@ export interface PendingJourney {
   readonly id: string;
   /** The nara that earns the postcard's clout, if any. */
   readonly author: string | undefined;
-  /** Whether an untrusted nara has carried the postcard, or was online and could have done so. */
+  /** Whether a nara that is not believed in full has carried the postcard, or could have done so. */
   readonly hasUntrustedCarrier?: boolean;
   /** When this nara forwarded the postcard, in monotonic milliseconds. */
   readonly sinceMs: number;

@@ -22,7 +22,7 @@ import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import { backoffMs, sleep } from "../../base/retry.ts";
-import { isTrustedTier, lowestTier, trustTiers } from "../../base/tiers.ts";
+import { lowestTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
 import { cleanText, validatePostcardMessage } from "../../codec/written-text.ts";
@@ -216,7 +216,7 @@ export const postcardsService = builtInService({
     const hasUntrustedCarrier = (card: Postcard): boolean => {
       const carriers = nara.neighbours().filter(canCarry);
       return [...hopsOf(card).map((hop) => hop.nara), ...carriers.map(({ name }) => name)].some(
-        (name) => name !== card.originator && !isTrustedTier(nara.trust.tierOf(name)),
+        (name) => name !== card.originator && !nara.trust.isBelievedInFull(name),
       );
     };
 
