@@ -13,7 +13,10 @@ test("residents limit the clout of a visitor, and not that of a nara on the exte
   const broker = await startTestBroker();
   onTestFinished(broker.stop);
   const { first: port } = await freeRange();
-  const server = await serverForTest(`--plaza ${broker.tcpUrl} --api ${port}`, inProcess);
+  const server = await serverForTest(
+    `--residents 1 --plaza ${broker.tcpUrl} --api ${port}`,
+    inProcess,
+  );
   const [resident = ""] = residentsOf(server);
   const readClout = async (): Promise<Record<string, number>> =>
     JSON.parse((await fetchPath({ port }, "/social/clout")).text).clout;
@@ -38,6 +41,7 @@ test("residents limit the clout of a visitor, and not that of a nara on the exte
   await eventually(async () => {
     const { visitor, gopher } = await readClout();
     expect(gopher).toBeGreaterThan(20);
-    expect(visitor).toBeCloseTo(3);
+    // The allowance depends on the resident's personality.
+    expect(["1.5", "3.0"]).toContain(visitor?.toFixed(1));
   });
 });
