@@ -39,7 +39,7 @@ async function createScene() {
   /** Evicts the impostor's key, as a flood of names would, and lets the server name the real bob. */
   const giveNameToOwner = async (): Promise<void> => {
     keyring.forget("bob");
-    keyring.pinFromServer({ name: "bob", publicKey: bob.publicKey });
+    keyring.pin("bob", undefined, bob.publicKey, "server");
     broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
     await clock.pass({ seconds: 1 });
     expect(trust.tierOf("bob")).toBe("trusted");
@@ -88,7 +88,7 @@ test.each(["signed", "unsigned"] as const)(
     const lies = repeat(3, (index) => forms[form](lieAbout(1000 + index)));
     const unsubscribe = ledger.onAdd(() => {
       unsubscribe();
-      keyring.pinFromServer({ name: "bob", publicKey: bob.publicKey });
+      keyring.pin("bob", undefined, bob.publicKey, "server");
     });
     await sendAs("bob", lies);
     expect(keyring.keyOf("bob")).toBe(bob.publicKey);

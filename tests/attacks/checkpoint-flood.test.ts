@@ -107,7 +107,7 @@ test("only verified votes count as signers, once for each key", async () => {
   for (const { name, id, publicKey } of [erin, frank]) nara.keyring.pin(name, id, publicKey);
   nara.keyring.pin("dave-too", "dave-too-id", dave.publicKey);
   nara.keyring.pin(grace.name, undefined, grace.publicKey);
-  nara.keyring.claimId(frank.id, grace.name);
+  nara.keyring.pin(grace.name, frank.id, nara.keyring.keyOf(grace.name)!, "duplicate");
   const honest = checkpointOf(bob, [bob, carol, dave]);
   const voteAs = (id: string, { keyPair } = grace) => ({
     id,

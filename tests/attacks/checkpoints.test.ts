@@ -106,13 +106,14 @@ test("a departed voter is identified by its id and key, and no other key can vot
   const attested = eventOf(checkpointOf(bob, left));
   const nara = createAttackedNara();
   nara.keyring.pin("mallory-too", undefined, mallory.publicKey);
-  for (const { id } of left) nara.keyring.claimId(id, "mallory-too");
+  for (const { id } of left)
+    nara.keyring.pin("mallory-too", id, nara.keyring.keyOf("mallory-too")!, "duplicate");
   const forged = checkpointOf(bob, [mallory, mallory], { voter_ids: left.map(({ id }) => id) });
   expect((await nara.ingest([eventOf(forged)])).added).toBe(0);
   expect((await nara.ingest([attested])).added).toBe(0);
   for (const { name, id, publicKey } of left) {
     nara.keyring.pin(name, undefined, publicKey);
-    nara.keyring.claimId(id, name);
+    nara.keyring.pin(name, id, nara.keyring.keyOf(name)!, "duplicate");
   }
   expect((await nara.ingest([attested])).added).toBe(1);
 });
@@ -122,11 +123,12 @@ test("neither replayed hey_theres with other ids nor Sybil identities evict the 
   const left = signingNara("left");
   keyring.pin("erin", undefined, "the key of erin");
   keyring.pin("left", undefined, left.publicKey);
-  keyring.claimId(left.id, "left");
+  keyring.pin("left", left.id, keyring.keyOf("left")!, "duplicate");
   for (let count = 0; count < 20_000; count++) {
-    keyring.claimId(`id ${count} in a copy`, "erin");
+    keyring.pin("erin", `id ${count} in a copy`, keyring.keyOf("erin")!, "duplicate");
     keyring.pin(`invented-${count}`, undefined, `key ${count}`);
-    for (const id of [left.id, `invented id ${count}`]) keyring.claimId(id, `invented-${count}`);
+    for (const id of [left.id, `invented id ${count}`])
+      keyring.pin(`invented-${count}`, id, keyring.keyOf(`invented-${count}`)!, "duplicate");
   }
   expect(keyring.ownersOfId(left.id)[0]).toEqual({ name: "left", publicKey: left.publicKey });
   expect(keyring.ownersOfId("id 9999 in a copy")).toEqual([]);

@@ -334,7 +334,7 @@ test("the owner of a key can set its own id once, and cannot take the id of anot
   expect(stolen).toMatchObject({ reason: "id_conflict" });
   // The sender's name is unsigned, so an attacker can replay the message under another name. The
   // replay must be dropped without blocking the original.
-  mock.runtime.keyring.pin("dave", undefined, carol.publicKey, false);
+  mock.runtime.keyring.pin("dave", undefined, carol.publicKey, "newspaper");
   const original = carol.say(stashStore, storePayloadOf(carol, { ts: 1_767_225_601 }));
   const renamed = await mock.runtime.receiveFromPeer(
     original.replace('"from":"carol"', '"from":"dave"'),

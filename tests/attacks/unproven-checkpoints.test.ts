@@ -12,7 +12,7 @@ import { exportableEvents } from "../../src/nara/ledger/queries.ts";
 import { maxCheckpointsAboutUntrusted } from "../../src/nara/ledger/untrusted-limits.ts";
 import { reportedUptime, reportsInLedger, uptimeAt } from "../../src/nara/life/go-accounting.ts";
 import { maxVerifiedVotes, votesToVerify } from "../../src/nara/trust/checkpoint-proof.ts";
-import { observationLimits } from "../../src/nara/trust/ingestion.ts";
+import { observationLimits } from "../../src/nara/trust/flood-guard.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 import {

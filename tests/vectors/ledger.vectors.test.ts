@@ -20,7 +20,7 @@ import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
 import { eventPage, eventSlice, recentEvents } from "../../src/nara/sync/sync-request.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
-import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/ingestion.ts";
+import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/flood-guard.ts";
 import { isImportantEnough, storesSocial } from "../../src/nara/trust/personality-filter.ts";
 import { coverSections, testCases } from "./support.ts";
 

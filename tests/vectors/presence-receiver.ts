@@ -28,7 +28,7 @@ import {
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import type { IngestedEvent } from "../../src/nara/trust/ingestion.ts";
-import type { Keyring } from "../../src/nara/trust/keyring.ts";
+import type { WritableKeyring } from "../../src/nara/trust/keyring.ts";
 import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { createNetwork } from "../support/network.ts";
 import type { SeededSigner } from "./signers.ts";
@@ -67,7 +67,7 @@ export const signText = (signer: SeededSigner, text: string): string =>
   encodeBase64(keyPairOf(signer).sign(utf8(text)));
 
 export interface TestReceiver {
-  readonly keyring: Keyring;
+  readonly keyring: WritableKeyring;
   /** Delivers a message, and resolves with it if it was accepted. */
   deliver<Payload>(
     behaviour: Behaviour<Payload>,

@@ -29,7 +29,7 @@ import {
   wasTeasedByAnother,
 } from "../../src/nara/services/social/teases.ts";
 import { partitionSubjects } from "../../src/nara/sync/legacy-ledger.ts";
-import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/ingestion.ts";
+import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/flood-guard.ts";
 import {
   isImportantEnough,
   passesPersonalityFilter,

@@ -14,8 +14,9 @@
 import * as v from "valibot";
 import { type Failure, withDetail } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { backoffMs, sleep } from "../../nara/base/retry.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 import { cleanText, validatePostcardMessage } from "../../nara/codec/written-text.ts";
+import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
 import { type PostcardError, postcardsService } from "../../nara/services/postcards/postcards.ts";
@@ -57,7 +58,8 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
       const { clock, settings } = nara;
       const handedOver = openHandedOverPostcards(userData, sync);
       let queue: readonly QueuedPostcard[] = [];
-      let isSending = false;
+      /** How often sending the current postcard has been attempted. */
+      let attempts = 0;
       let isStopped = false;
       let plazaOpenedAtMs = 0;
 
@@ -149,31 +151,28 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         return recordAttempt(message, sent, retries);
       };
 
-      /** Sends the waiting postcards sequentially until none is left. */
-      const sendWaiting = async (): Promise<void> => {
-        if (isSending) return;
-        isSending = true;
-        let retries = 0;
-        while (listAll().some(({ state }) => state === "waiting")) {
+      const hasWaiting = (): boolean => listAll().some(({ state }) => state === "waiting");
+
+      /** Sends the waiting postcards sequentially. Resolves with false if one must be retried. */
+      const sendWaiting = async (): Promise<boolean> => {
+        while (hasWaiting()) {
           const canSend = isIntroduced() && postcards.hasCarrier() && (await canReachPeers());
-          if (isStopped) return;
           const message = firstSendable()?.message;
-          if (!canSend || message === undefined) {
-            retries = 0;
-            await sleep(nara, offlineDelayMs);
-            continue;
-          }
-          const next = await attempt(message, retries);
-          if (isStopped) return;
-          if (next === "retry") {
-            await sleep(nara, backoffMs(backoff, retries++));
-            continue;
-          }
-          retries = 0;
+          if (isStopped || !canSend || message === undefined) break;
+          if ((await attempt(message, attempts++)) === "retry") return false;
+          if (isStopped) break;
+          attempts = 0;
           followJourneys();
         }
-        isSending = false;
+        attempts = 0;
+        return true;
       };
+      const task = createBackgroundTask(
+        nara,
+        sendWaiting,
+        () => (hasWaiting() ? offlineDelayMs : undefined),
+        () => backoffMs(backoff, attempts - 1),
+      );
 
       const enqueue = async (text: string) => {
         if (settings.preferences.readOnly) return err({ code: "read-only" });
@@ -187,7 +186,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         if (others.length >= maxQueued) return err({ code: "outbox-full", max: maxQueued });
         if (!queue.some((card) => card.message === message && card.state !== "failed")) {
           store([...others, { message, state: "waiting" }]);
-          void sendWaiting();
+          void task.run();
         }
         return ok(undefined);
       };
@@ -199,7 +198,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
       };
       const resume = async (): Promise<void> => {
         nara.viewChanged();
-        if ((await loaded).ok) await sendWaiting();
+        if ((await loaded).ok) await task.run();
       };
 
       postcards.onChange(followJourneys);
@@ -214,6 +213,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         },
         stop() {
           isStopped = true;
+          task.stop();
         },
         views: {
           /**

@@ -48,7 +48,7 @@ import {
   type Zine,
   zineClaim,
 } from "../sync/zine.ts";
-import { type Keyring, verifyListAndConfirmName } from "../trust/keyring.ts";
+import { verifyListAndConfirmName, type WritableKeyring } from "../trust/keyring.ts";
 import {
   coordinatesResponse,
   peerQueryResponse,
@@ -218,7 +218,7 @@ const successBody = struct({ from: text, success: bool });
 export interface MeshClientDeps {
   readonly transport: Pick<MeshTransport, "send" | "address" | "withListRequest">;
   readonly me: Author;
-  readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
+  readonly keyring: Pick<WritableKeyring, "keyOf" | "pin">;
   readonly clock: Clock;
   readonly crypto: Pick<Crypto, "verify">;
   readonly peers: PeerRegistry;

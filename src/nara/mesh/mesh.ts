@@ -8,7 +8,7 @@
 import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { BootstrapPeer, Cancel, MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
-import type { Keyring } from "../trust/keyring.ts";
+import type { WritableKeyring } from "../trust/keyring.ts";
 import { createMeshClient, type MeshClient, type MeshClientDeps } from "./client.ts";
 import type { PeerRegistry } from "./peers.ts";
 import { createPeerLocator } from "./private-mesh.ts";
@@ -49,7 +49,7 @@ export interface Mesh {
 export interface MeshDeps extends MeshClientDeps {
   readonly transport: MeshTransport;
   readonly log: ErrorLog;
-  readonly keyring: Pick<Keyring, "keyOf" | "confirm" | "pin">;
+  readonly keyring: Pick<WritableKeyring, "keyOf" | "pin">;
   neighbours(): readonly Neighbour[];
 }
 

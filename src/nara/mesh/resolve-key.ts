@@ -12,7 +12,7 @@ import type { Clock, MeshHint, MeshHints } from "../base/ports.ts";
 import { perMinute, TokenBucket } from "../base/token-bucket.ts";
 import { decodePublicKey } from "../codec/base64.ts";
 import { isValidPeerName } from "../identity/names.ts";
-import type { Keyring } from "../trust/keyring.ts";
+import type { WritableKeyring } from "../trust/keyring.ts";
 import type { MeshClient } from "./client.ts";
 import type { PeerRegistry } from "./peers.ts";
 
@@ -28,7 +28,7 @@ interface KeyResolverDeps {
   /** The name of this nara. */
   readonly me: string;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly keyring: Pick<Keyring, "keyOf" | "pin">;
+  readonly keyring: Pick<WritableKeyring, "keyOf" | "pin">;
   readonly client: Pick<MeshClient, "ping" | "queryPeer">;
   readonly peers: Pick<PeerRegistry, "addHint">;
   readonly hints: MeshHints;
@@ -61,8 +61,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
     peers.addHint(name, meshIp);
     const response = await client.ping(name);
     if (!response.ok || response.value.publicKey !== publicKey) return false;
-    const pin = keyring.pin(name, undefined, publicKey, false);
-    return pin === "pinned" || pin === "known";
+    return keyring.pin(name, undefined, publicKey, "lookup") === undefined;
   };
 
   /** Queries the neighbours in turn, following their redirects, until a neighbour reports a key. */

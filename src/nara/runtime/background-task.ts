@@ -17,11 +17,13 @@ const backoff = { firstMs: 1000, maxMs: 30_000 };
  * @param task resolves with true on success. If it resolves with false or rejects, it is retried
  * @param intervalMs returns the delay after a successful run, or undefined to wait for the next
  *   request
+ * @param retryDelayMs returns the delay after a failed run, given the number of retries so far
  */
 export function createBackgroundTask(
   nara: Pick<ServiceContext, "after" | "random" | "log">,
   task: () => Promise<boolean>,
   intervalMs: () => number | undefined = () => undefined,
+  retryDelayMs = (retries: number): number => backoffMs(backoff, retries, nara.random),
 ) {
   const mutex = pLimit(1);
   let queued: Promise<boolean> | undefined;
@@ -38,7 +40,7 @@ export function createBackgroundTask(
       return false;
     });
     failures = succeeded ? 0 : failures + 1;
-    const delayMs = succeeded ? intervalMs() : backoffMs(backoff, failures - 1, nara.random);
+    const delayMs = succeeded ? intervalMs() : retryDelayMs(failures - 1);
     if (!isStopped && delayMs !== undefined) cancelTimer = nara.after(delayMs, run);
     return succeeded;
   };

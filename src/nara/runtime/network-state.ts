@@ -20,8 +20,8 @@ import { canReach, type Neighbour } from "../neighbours/neighbour.ts";
 import type { CloutGiver } from "../projections/clout.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
 import { createDirectory, type Directory } from "../trust/directory.ts";
-import { createIgnoredEvents, type IgnoredEvents } from "../trust/ingestion.ts";
-import { createKeyring, type Keyring } from "../trust/keyring.ts";
+import { createIgnoredEvents, type IgnoredEvents } from "../trust/ignored-events.ts";
+import { createKeyring, type WritableKeyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 import type { EventGate } from "./event-queries.ts";
@@ -59,7 +59,7 @@ const silenceTimeoutMs = {
 /** Everything that a nara knows about the network. It is held only in memory. */
 export interface NetworkState {
   readonly directory: Directory;
-  readonly keyring: Keyring;
+  readonly keyring: WritableKeyring;
   readonly peers: PeerRegistry;
   readonly neighbourStore: NeighbourStore;
   readonly ledger: Ledger;
@@ -99,10 +99,10 @@ export function createNetworkState(
   // use tiers to decide what to evict.
   const tierOf: TierOf = (name) => trust.tierOf(name);
   // Events may outlive their author's pin.
-  const formerKeyOf = (name: string) => ledger.authorKeyOf(name);
-  const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, formerKeyOf, log });
+  const storedKeyOf = (name: string) => ledger.authorKeyOf(name);
+  const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, storedKeyOf, log });
   const isBlocked = (name: string): boolean =>
-    ports.isBlocked?.(name, keyring.keyOf(name) ?? formerKeyOf(name) ?? name) ?? false;
+    ports.isBlocked?.(name, keyring.keyOf(name) ?? storedKeyOf(name) ?? name) ?? false;
   const ledger: Ledger = createLedger({
     isBlocked: ports.isBlocked && isBlocked,
     capacity: settings.memory.maxEvents,
@@ -177,7 +177,7 @@ export function createNetworkState(
   const forgetErased = (): void => {
     const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
     const names = [...known].filter((name) =>
-      erasures?.has(name, keyring.keyOf(name) ?? formerKeyOf(name)),
+      erasures?.has(name, keyring.keyOf(name) ?? storedKeyOf(name)),
     );
     ledger.removeNaras(names);
     names.forEach(keyring.forget);

@@ -8,7 +8,7 @@
  * | pre-check | drops own, duplicate and unwanted events | the `prepare` step of each stage |
  * | verify | trust/event-verifier.ts | the stage `verified` |
  * | rate limit and deduplicate | a limit per author, then the id again | the stages `once` and `rateLimited` |
- * | store | trust/ingestion.ts | only the author's key, in the stage `pinsKey` |
+ * | store | trust/ingestion.ts | only the author's key, in the stage `pin` |
  * | dispatch | the handlers of its kind | the pending request, or the handlers of its kind and version |
  *
  * An event is deduplicated twice, because a copy may be accepted while the event is being verified.

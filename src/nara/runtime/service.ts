@@ -29,6 +29,7 @@ import type { Support } from "../neighbours/extensions.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { EventOrigin } from "../trust/event-verifier.ts";
 import type { Ingestion } from "../trust/ingestion.ts";
+import type { Keyring } from "../trust/keyring.ts";
 import {
   type AnyBehaviour,
   type Behaviour,
@@ -261,7 +262,6 @@ type SharedNetworkState = Pick<
   | "eventGate"
   | "projections"
   | "directory"
-  | "keyring"
   | "trust"
   | "lives"
   | "neighbourStore"
@@ -275,6 +275,8 @@ type SharedNetworkState = Pick<
  * release.
  */
 export interface ServiceContext extends PublicContext, SharedNetworkState {
+  /** Read access to the keys. A claim goes to `directory`. */
+  readonly keyring: Keyring;
   readonly identity: Identity;
   readonly keyPair: KeyPair;
   readonly crypto: Crypto;

@@ -2,13 +2,14 @@
  * The standard stages of the emit and receive pipelines. Each behaviour lists the stages that its
  * messages pass (behaviour.ts), and may add stages of its own.
  *
- * Keys and ids are trusted on first use: the keyring pins them to the author's name.
+ * Stages report the keys and ids in messages to the keyring, which decides (trust/key-claims.ts).
  */
 
 import type { DropReason } from "../base/drops.ts";
 import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { decodeBase64, decodePublicKey, encodeBase64 } from "../codec/base64.ts";
+import type { KeySource } from "../trust/key-claims.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import {
   type Behaviour,
@@ -197,7 +198,7 @@ export const pinsId: ReceiveStage = {
   name: "id",
   run({ message: { from, fromId }, tools: { keyring, me } }) {
     if (fromId === me.id) return drop("id_conflict");
-    keyring.pin(from, fromId, keyring.keyOf(from) ?? "", false);
+    keyring.pin(from, fromId, keyring.keyOf(from) ?? "", "vote");
     const id = keyring.idOf(from);
     const isAllowed = id === undefined ? keyring.isProven(from) : id === fromId;
     return isAllowed ? proceed : drop("id_conflict");
@@ -207,46 +208,11 @@ export const pinsId: ReceiveStage = {
 /** The identity that a message claims for its author. */
 export interface AuthorClaims {
   readonly name: string;
-  /** Whether the signature covers the name. If not, anybody could have changed the name. */
-  readonly nameIsSigned: boolean;
+  readonly source: KeySource;
   /** The signed id; "" if the message has none. */
   readonly id: string;
   /** Base64. */
   readonly publicKey: string;
-}
-
-/**
- * Returns a stage that drops a message if the author's name is pinned to another key, or if the
- * author's key is pinned to another name. The conflict is recorded and shown to the user. Must come
- * after `verified` (docs/reference/differences.md, Trust).
- */
-function matchesKnownKey(claimsOf: (message: Message) => AuthorClaims): ReceiveStage {
-  return {
-    name: "key",
-    run({ message, tools }) {
-      const { name, id, publicKey, nameIsSigned } = claimsOf(message);
-      const result = tools.keyring.checkPin(name, id, publicKey, nameIsSigned);
-      if (result === "pinned" || result === "known") return proceed;
-      // `pin` fails with the same result. It is called only to record the conflict.
-      tools.keyring.pin(name, id, publicKey, nameIsSigned);
-      return drop(result);
-    },
-  };
-}
-
-/**
- * Returns a stage that pins the key with which a message was verified. Must be the last stage, so
- * that a dropped message pins no key.
- */
-export function pinsKey(claimsOf: (message: Message) => AuthorClaims): ReceiveStage {
-  return {
-    name: "pin",
-    run({ message, tools }) {
-      const { name, id, publicKey, nameIsSigned } = claimsOf(message);
-      const result = tools.keyring.pin(name, id, publicKey, nameIsSigned);
-      return result === "pinned" || result === "known" ? proceed : drop(result);
-    },
-  };
 }
 
 /** Returns a stage that accepts at most `perMinute` messages of one kind per author. */
@@ -261,16 +227,28 @@ export function rateLimited(perMinute: number): ReceiveStage {
 }
 
 /**
- * Returns the stages for a self-signed message, which contains its author's public key. `verify`
- * checks the signature with the contained key, `key` compares that key with the pinned key, and
- * `pin` pins the contained key.
+ * Returns the stages for a self-signed message, which contains its author's public key
+ * (docs/reference/differences.md, Trust):
+ * - `verify` checks the signature with the contained key.
+ * - `key` drops the message if the keyring would reject its claim, and records the conflict.
+ * - `pin` reports the claim. It must be the last stage, so that a dropped message pins no key.
  */
 export function stagesWithOwnKey<Payload>(claimsOf: (message: Message<Payload>) => AuthorClaims) {
   // The cast is safe, because a stage sees only the messages of its own behaviour.
   const claimsOfAny = claimsOf as (message: Message) => AuthorClaims;
+  const report = (method: "pin" | "checkPin", { message, tools }: ReceiveContext) => {
+    const { name, id, publicKey, source } = claimsOfAny(message);
+    const error = tools.keyring[method](name, id, publicKey, source);
+    return error === undefined ? proceed : drop(error);
+  };
+  const key: ReceiveStage = {
+    name: "key",
+    run: (context) => (report("checkPin", context) === proceed ? proceed : report("pin", context)),
+  };
+  const pin: ReceiveStage = { name: "pin", run: (context) => report("pin", context) };
   return {
     verify: verified((message) => ({ publicKey: claimsOfAny(message).publicKey })),
-    key: matchesKnownKey(claimsOfAny),
-    pin: pinsKey(claimsOfAny),
+    key,
+    pin,
   };
 }

@@ -12,7 +12,7 @@ import {
   encodeSyncEvent,
   type SyncEvent,
 } from "../events/sync-event.ts";
-import type { IngestionResult } from "../trust/ingestion.ts";
+import type { IngestionResult } from "../trust/list-ingestion.ts";
 
 /** Yields one line per event, each ending with a line feed. */
 export function* dumpLines(events: Iterable<SyncEvent>): Generator<string, void> {

@@ -27,7 +27,7 @@ import { createMeshRouter } from "../mesh/router.ts";
 import { createZineContents } from "../sync/zine.ts";
 import { createEventVerifier } from "../trust/event-verifier.ts";
 import { createIngestion, type Ingestion } from "../trust/ingestion.ts";
-import { createKeyring, type Keyring } from "../trust/keyring.ts";
+import { createKeyring, type WritableKeyring } from "../trust/keyring.ts";
 import { mintSoul } from "./mint-soul.ts";
 
 export interface MeshIdentity {
@@ -55,7 +55,7 @@ export interface MeshNaraSettings {
 
 export interface MeshNara {
   readonly ledger: Ledger;
-  readonly keyring: Keyring;
+  readonly keyring: WritableKeyring;
   readonly drops: readonly DropReason[];
   /** One `"name atS"` entry for each time that a request showed a peer to be online. */
   readonly heardFrom: readonly string[];

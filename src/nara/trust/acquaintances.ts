@@ -11,7 +11,7 @@ import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/
 import { parseOnlineState } from "../identity/appearance.ts";
 import type { LifeSummary } from "../life/evidence.ts";
 import type { Lives } from "../life/lives.ts";
-import type { IdOwner, Keyring } from "./keyring.ts";
+import type { IdOwner, Keyring, WritableKeyring } from "./keyring.ts";
 import type { Trust } from "./trust.ts";
 
 export interface Acquaintance extends IdOwner {
@@ -50,17 +50,9 @@ export const listAcquaintances = (
       life: lives.summaryOf(name),
     }));
 
-/**
- * Pins the key and id of an entry in the keyring, replacing any other key for that name. Returns
- * false if the key cannot be pinned, for example because the entry has this nara's name but another
- * key.
- */
-export function pinAcquaintance(keyring: Keyring, { name, publicKey, id }: Acquaintance): boolean {
-  keyring.pinFromServer({ name, publicKey });
-  if (keyring.keyOf(name) !== publicKey) return false;
-  if (keyring.idOf(name) === undefined) keyring.pin(name, id, publicKey);
-  return true;
-}
+/** Reports an entry as the server's word. Returns whether its key now holds the name. */
+export const pinAcquaintance = (keyring: WritableKeyring, entry: Acquaintance): boolean =>
+  keyring.pin(entry.name, entry.id, entry.publicKey, "server") === undefined;
 
 /** The JSON codec of an entry. Times are Unix milliseconds. */
 export const acquaintanceType = convertedType(

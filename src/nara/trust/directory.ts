@@ -1,6 +1,7 @@
 /**
- * The directory answers who a nara is: which key holds its name (keyring.ts), and how it looks.
- * Callers say what they have learned, and from which source. Only the directory decides.
+ * The directory answers who a nara is: which key holds its name, and how it looks. Callers say
+ * what they have learned, and from which source. Only the directory decides. The model for keys is
+ * in key-claims.ts, and code that only reads them gets a `Keyring`.
  *
  * The sources of an appearance, in descending rank:
  *
@@ -22,7 +23,7 @@
 import { BoundedMap } from "../base/bounded-map.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, KnownAppearance } from "../base/ports.ts";
-import { type IdOwner, type Keyring, maxPins } from "./keyring.ts";
+import { type IdOwner, maxPins, type WritableKeyring } from "./keyring.ts";
 
 const sourcesByRank = ["status", "server", "card", "cache"] as const;
 export type AppearanceSource = (typeof sourcesByRank)[number];
@@ -37,7 +38,7 @@ export interface AppearanceChange {
 }
 
 /** The keys and appearances of the known naras. */
-export interface Directory extends Keyring {
+export interface Directory extends WritableKeyring {
   /**
    * Records what a source says about a nara's appearance. The fields that the offer omits stay as
    * the same source has stated them before.
@@ -66,7 +67,7 @@ const unknownAppearance = {
 };
 
 /** Adds the appearances to a keyring. */
-export function createDirectory(keyring: Keyring, log?: ErrorLog): Directory {
+export function createDirectory(keyring: WritableKeyring, log?: ErrorLog): Directory {
   /** Has room for all pinned names, and for as many whose key is yet to be pinned. */
   const offersByName = new BoundedMap<string, Offers>(2 * maxPins);
   const changes = createListeners<AppearanceChange>(log);

@@ -5,7 +5,7 @@
  * An unsigned observation is accepted as hearsay if a peer vouches for it by signing the list that
  * contains it. Any other event without a valid signature is rejected.
  *
- * The verifier changes neither the keyring nor the ledger: ingestion.ts pins the keys and stores
+ * The verifier changes neither the keyring nor the ledger: ingestion.ts reports the keys and stores
  * the events (docs/reference/differences.md, Trust; docs/reference/protocol/events-and-ledger.md
  * §3, §4 and section "Traps").
  */
@@ -69,6 +69,8 @@ export type VerificationResult =
     }
   | { readonly proof: "vouched"; readonly event: CheckedEvent; readonly voucher: string }
   | (DropError & { readonly hearsay?: CheckedEvent });
+
+export type AcceptedEvent = Exclude<VerificationResult, DropError>;
 
 export interface EventVerifierDeps {
   readonly clock: Pick<Clock, "nowNs">;

@@ -12,7 +12,8 @@ import { createLedger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createMeshNara, testIdentityNamed } from "../testing/mesh-nara.ts";
 import { createEventVerifier, type EventVerifier } from "./event-verifier.ts";
-import { createIngestion, createSubjectLimiter } from "./ingestion.ts";
+import { createSubjectLimiter } from "./flood-guard.ts";
+import { createIngestion } from "./ingestion.ts";
 import { createKeyring } from "./keyring.ts";
 
 const event = (index: number) =>
@@ -168,7 +169,7 @@ test.for([
 test("an event is dropped if its author's key changes during verification", async () => {
   const bob = testIdentityNamed("bob");
   const keyring = createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0);
-  keyring.pin("bob", undefined, encodeBase64(bob.keyPair.publicKey), false);
+  keyring.pin("bob", undefined, encodeBase64(bob.keyPair.publicKey), "newspaper");
   const crypto = {
     async verify() {
       keyring.pin("bob", undefined, "the key of the real bob");

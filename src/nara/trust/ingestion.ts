@@ -7,52 +7,49 @@
  * 2. The verifier (event-verifier.ts). An event is "proven" if its author has signed it, and a
  *    checkpoint if enough trusted voters have. An unsigned event is "vouched" if a peer has signed
  *    the list that contains it.
- * 3. The keyring, which pins the author's key on first use.
+ * 3. The keyring, which decides whether the key may hold the author's name (key-claims.ts).
  * 4. The lives (life/lives.ts), which record a proven event even if a later step drops it.
- * 5. Rate limits.
+ * 5. Rate limits (flood-guard.ts).
  * 6. The ledger.
  *
  * Admission never depends on this nara's current view of a peer's life (online state, restarts and
- * uptime). Long lists are processed in pipelined slices: the next slice is prepared while the
- * signatures of the previous slice are being verified.
+ * uptime). Lists of events enter through list-ingestion.ts.
  */
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropError, DropReason } from "../base/drops.ts";
-import { maxBatchEvents, zineSpanNs } from "../base/limits.ts";
-import { secondsOf } from "../base/nanoseconds.ts";
-import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
+import { type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import type { ServicePayload } from "../events/service-event.ts";
-import { journeyStepOf } from "../events/social.ts";
 import {
   carriedKeyOf,
   type EventKindName,
   embedsKey,
-  isSigned,
-  kindOf,
-  mentionsOf,
   namesIn,
-  oldestFirst,
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 import type { CheckedEvent } from "../ledger/event-trust.ts";
 import type { AddError, AddOptions, Ledger } from "../ledger/ledger.ts";
-import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
+import { latestCheckpointOf } from "../ledger/queries.ts";
 import type { Lives } from "../life/lives.ts";
-import type { EventOrigin, EventVerifier, VerificationResult } from "./event-verifier.ts";
-import type { Keyring } from "./keyring.ts";
+import type { AcceptedEvent, EventOrigin, VerificationResult } from "./event-verifier.ts";
+import { createFloodGuard } from "./flood-guard.ts";
+import type { IgnoredEvents } from "./ignored-events.ts";
+import {
+  createListIngestion,
+  type IngestionResult,
+  type ListDeps,
+  type SignedList,
+} from "./list-ingestion.ts";
 import { storesEvent } from "./personality-filter.ts";
 
-export interface IngestionDeps {
-  readonly verifier: EventVerifier;
+export interface IngestionDeps extends ListDeps {
   readonly ledger: Ledger;
   readonly sharing?: Sharing;
   readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
   /** The name of this nara. */
   readonly me: string;
-  readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin">;
   readonly personality: Personality;
   /**
    * Collects the events that concern the user but that the personality filter drops. If omitted,
@@ -62,12 +59,8 @@ export interface IngestionDeps {
   /** Says why a service's event is unwanted. If omitted, all of them are. */
   readonly serviceKinds?: { dropReason(payload: ServicePayload): DropReason | undefined };
   readonly tierOf: TierOf;
-  /** Used to yield to the event loop during a long list. If omitted, ingestion does not yield. */
-  readonly clock?: Pick<Clock, "nowNs" | "yieldToEventLoop">;
   /** Receives each event that its author has signed, even if the ledger does not store it. */
   readonly lives?: Pick<Lives, "recordEvent">;
-  /** Called for each dropped event of a list. */
-  countDrop(reason: DropReason, event: SyncEvent, source: EventOrigin): void;
   /** Called for each event that was added to the ledger, even for an unproven checkpoint. */
   onStored?(event: SyncEvent, source: EventOrigin, isProven: boolean): void;
   /** Called for each event that was accepted and added to the ledger. */
@@ -84,13 +77,6 @@ export interface IngestedEvent {
   readonly source: EventOrigin;
   /** The unsigned nara id that the author of a hey_there or chau claims, if any. */
   readonly claimedId: string | undefined;
-}
-
-export interface IngestionResult {
-  readonly added: number;
-  readonly dropped: ReadonlyMap<DropReason, number>;
-  /** The signed events that were dropped because they do not match their author's known key. */
-  readonly disputed: readonly SyncEvent[];
 }
 
 /** The path by which other naras' events are verified and enter the ledger. */
@@ -143,16 +129,6 @@ export interface Ingestion {
 }
 
 /**
- * The number of events that are verified as one batch. It is large enough for efficient
- * verification, and small enough not to block the event loop.
- */
-const sliceLength = 256;
-/**
- * The number of events that are stored between yields to the event loop. The handlers of services
- * may take a millisecond per event.
- */
-const addedAtOnce = 32;
-/**
  * The capacity of the set of second-hand events, which were received from a nara other than their
  * author. Zines omit such events, so the set must cover a zine's five minutes of traffic
  * (events-and-ledger.md §7).
@@ -177,8 +153,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     erasures,
     sharing = noSharing,
   } = deps;
-  const limiter = createSubjectLimiter(observationLimits);
-  const checkpointLimiter = createSubjectLimiter(observationLimits);
+  const floodGuard = createFloodGuard(deps);
   const secondHand = new BoundedMap<string, true>(maxSecondHand);
   const arrivals = new BoundedMap<string, EventOrigin>(maxArrivals);
   const unstoredGreetings = new BoundedMap<string, true>(maxUnstoredGreetings);
@@ -201,71 +176,22 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     if (ledger.trustOf(event.id)?.proof === "proven" && !mayReplaceReport(event))
       return "duplicate";
     if (ignoredEvents?.get(event.id) !== undefined) return "duplicate";
-    if (repeatsCheckpoint({ event })) return "repeated_checkpoint";
+    if (floodGuard.repeatsCheckpoint(event)) return "repeated_checkpoint";
     if (event.kind === "service")
       return deps.serviceKinds ? deps.serviceKinds.dropReason(event.payload) : "no_handler";
     const isWanted = storesEvent(personality, event) || ignoredEvents?.isWanted(event) === true;
     return isWanted ? undefined : "filtered";
   };
 
-  /**
-   * Records in the keyring what the verification has proved. Returns a drop reason if the author's
-   * name is pinned to another key.
-   */
-  const pinProven = (verified: ProvenEvent): DropReason | undefined => {
-    const { event, signedWith, claimedId, votes = [] } = verified;
-    const { emitter } = event;
+  /** Reports what the verification has proved. Returns an error if the author has another key. */
+  const reportKeys = ({ event, signedWith, claimedId, votes = [] }: ProvenEvent) => {
+    for (const { voterId, voter } of votes)
+      keyring.pin(voter.name, voterId, voter.publicKey, "vote");
     // Only a checkpoint has votes instead of a signature.
-    if (signedWith === undefined) {
-      for (const { voterId, voter } of votes) {
-        if (keyring.keyOf(voter.name) === voter.publicKey)
-          keyring.pin(voter.name, voterId, voter.publicKey, false);
-      }
-      return undefined;
-    }
-    if (carriedKeyOf(event) === undefined)
-      return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
-    // The signature does not cover the id, so pin only the key, and record the id as a claim.
-    const pinResult = keyring.pin(emitter, undefined, signedWith);
-    if (pinResult !== "pinned" && pinResult !== "known") return pinResult;
-    keyring.claimId(claimedId, emitter);
-    return undefined;
+    if (signedWith === undefined) return undefined;
+    const source = carriedKeyOf(event) === undefined ? "signature" : "event";
+    return keyring.pin(event.emitter, claimedId, signedWith, source);
   };
-
-  /**
-   * Returns whether an event comes from an untrusted nara and mentions a nara whose key is unknown.
-   * Such events are dropped, because a single attacker could otherwise fill the ledger with made-up
-   * names.
-   */
-  const mayBeSybil = ({ event }: AcceptedEvent, source: EventOrigin): boolean => {
-    if (event.kind === "checkpoint") return false;
-    if (mentionsOf(event).every((name) => keyring.keyOf(name) !== undefined)) return false;
-    const sender = "from" in source ? source.from : event.emitter;
-    return ![sender, event.emitter].some(isTrusted);
-  };
-
-  const exceedsLimits = (verified: AcceptedEvent, source: EventOrigin): boolean => {
-    const { event } = verified;
-    if (event.kind !== "observation" || !isLive(source) || ledger.has(event.id)) return false;
-    if (isTrusted(attesterOf(verified))) return false;
-    return !limiter.allow(event.payload.subject, secondsOf(event.tsNs));
-  };
-
-  /**
-   * Returns whether the ledger already has the same proven checkpoint under another timestamp.
-   * Voters do not sign the event's timestamp, so anybody could change it to create a copy with a
-   * new id.
-   */
-  const repeatsCheckpoint = ({ event }: { readonly event: SyncEvent }): boolean =>
-    event.kind === "checkpoint" &&
-    provenOnly(ledger)
-      .targeting("checkpoint", event.payload.subject)
-      .some(
-        ({ id, payload }) =>
-          id !== event.id &&
-          payload.subject_id === event.payload.subject_id &&
-          payload.as_of_time === event.payload.as_of_time,
-      );
 
   const store = (event: CheckedEvent, source: EventOrigin, options: AddOptions) => {
     const added = ledger.add(event, options);
@@ -283,15 +209,12 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     if (hearsay?.kind !== "checkpoint" || isAboutErased(hearsay)) return;
     const { subject, as_of_time } = hearsay.payload;
     if (as_of_time <= (latestCheckpointOf(ledger, subject)?.payload.as_of_time ?? 0n)) return;
-    // Rate limit these checkpoints, because this nara may react to each with a signed observation
-    // (life/go-accounting.ts).
-    const nowS = secondsOf(clock?.nowNs() ?? hearsay.tsNs);
-    if (isLive(source) && !checkpointLimiter.allow(subject, nowS)) return;
+    if (!floodGuard.allowsHearsay(subject, clock?.nowNs() ?? hearsay.tsNs, source)) return;
     store(sharing.internEvent(hearsay), source, { proof: "vouched" });
   };
 
   /**
-   * Pins the keys that a verified event proves. Returns a drop reason if the event conflicts with
+   * Reports the keys that a verified event proves. Returns a drop reason if the event conflicts with
    * the keyring or with the validator of its kind.
    */
   const authenticate = (
@@ -306,17 +229,10 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     if (verified.proof === "vouched" && list?.senderKey !== keyring.keyOf(verified.voucher))
       return "key_conflict";
     return (
-      (verified.proof === "proven" ? pinProven(verified) : undefined) ??
+      (verified.proof === "proven" ? reportKeys(verified) : undefined) ??
       // The cast is safe, because rules are looked up by the event's kind.
       rules.get(verified.event.kind)?.(verified.event as never, source)
     );
-  };
-
-  /** Returns a drop reason if an authentic event may be part of a flood. */
-  const floodReason = (verified: AcceptedEvent, source: EventOrigin): DropReason | undefined => {
-    if (repeatsCheckpoint(verified)) return "repeated_checkpoint";
-    if (mayBeSybil(verified, source)) return "unknown_subject";
-    return exceedsLimits(verified, source) ? "rate_limited" : undefined;
   };
 
   /** Records how a stored event arrived, and notifies the services. */
@@ -370,7 +286,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       }
       return "filtered";
     }
-    const flood = floodReason(verified, source);
+    const flood = floodGuard.floodReason(verified, source);
     if (flood !== undefined) return flood;
     const options: AddOptions =
       verified.proof === "vouched" ? { proof: "vouched", voucher: verified.voucher } : proven;
@@ -411,222 +327,11 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
         return reason === undefined ? undefined : { reason };
       };
     },
-    ingest: createListIngestion(deps, { unwantedReason, addToLedger }),
-  };
-}
-
-/** The steps that each event of a list passes, before and after its verification. */
-interface EventSteps extends Pick<Ingestion, "unwantedReason"> {
-  addToLedger(
-    verified: VerificationResult,
-    source: EventOrigin,
-    list?: SignedList,
-  ): DropReason | undefined;
-}
-
-/** Creates the function that orders a list, verifies it in pipelined slices, and counts its drops. */
-function createListIngestion(
-  { verifier, keyring, clock, countDrop }: IngestionDeps,
-  { unwantedReason, addToLedger }: EventSteps,
-): Ingestion["ingest"] {
-  /**
-   * Records the nara id that a duplicate hey_there or chau claims for its author. The stored copy
-   * may lack the id, which is needed to verify the author's checkpoint votes.
-   */
-  const noteClaimedId = (event: SyncEvent): void =>
-    keyring.claimId(kindOf(event).claimedId?.(event.payload), event.emitter);
-
-  return async (events, source, measure = <Output>(work: () => Output): Output => work()) => {
-    const dropped = new Map<DropReason, number>();
-    const zineStartNs = (clock?.nowNs() ?? 0n) - zineSpanNs;
-    const list =
-      "from" in source
-        ? { from: source.from, senderKey: keyring.keyOf(source.from), zineStartNs }
-        : undefined;
-    let added = 0;
-    const disputed: SyncEvent[] = [];
-    const drop = (reason: DropReason, event: SyncEvent): void => {
-      if (isSigned(event) && (reason === "key_conflict" || reason === "invalid_signature"))
-        disputed.push(event);
-      dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
-      countDrop(reason, event, source);
-    };
-    /**
-     * Drops unwanted events just before their slice is verified, so that events that have been
-     * stored in the meantime are not verified again.
-     */
-    const withoutUnwanted = (slice: readonly SyncEvent[]): readonly SyncEvent[] =>
-      slice.filter((event) => {
-        const reason = unwantedReason(event);
-        if (reason !== undefined) drop(reason, event);
-        if (reason === "duplicate") noteClaimedId(event);
-        return reason === undefined;
-      });
-    const ingestInSlices = async (wanted: readonly SyncEvent[]): Promise<void> => {
-      let slice: readonly SyncEvent[] = [];
-      let pending: Promise<readonly VerificationResult[]> | undefined;
-      const finish = async (): Promise<void> => {
-        const results = await pending;
-        for (const [index, event] of slice.entries()) {
-          const verified = results?.[index] ?? { reason: "invalid" };
-          if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
-          const reason = measure(() => addToLedger(verified, source, list));
-          if (reason === undefined) added++;
-          else drop(reason, event);
-        }
-      };
-      for (let start = 0; start < wanted.length; start += sliceLength) {
-        await clock?.yieldToEventLoop();
-        const nextSlice = withoutUnwanted(wanted.slice(start, start + sliceLength));
-        const next = verifier.verify(nextSlice, source);
-        await finish();
-        slice = nextSlice;
-        pending = next;
-      }
-      await finish();
-    };
-
-    const keyEvents: SyncEvent[] = [];
-    const others: SyncEvent[] = [];
-    let count = 0;
-    for (const event of events) {
-      if (count++ >= maxBatchEvents) drop("too_many_entries", event);
-      else (embedsKey(event) ? keyEvents : others).push(event);
-    }
-    // Ingest hey_theres and chaus first, because they contain the keys that are needed to verify
-    // the other events.
-    await ingestInSlices(keyEvents);
-    await ingestInSlices(others);
-    return { added, dropped, disputed };
+    ingest: createListIngestion({ ...deps, unwantedReason, addToLedger }),
   };
 }
 
 const proven: AddOptions = { proof: "proven" };
 
-/** What the events of a signed list have in common. */
-interface SignedList {
-  readonly from: string;
-  /** The key that verified the list. */
-  readonly senderKey: string | undefined;
-  /** The start of a zine's time window when the list arrived. */
-  readonly zineStartNs: bigint;
-}
-
-type AcceptedEvent = Exclude<VerificationResult, DropError>;
 type RejectedEvent = Extract<VerificationResult, DropError>;
 type ProvenEvent = Extract<VerificationResult, { proof: "proven" }>;
-
-const attesterOf = (verified: AcceptedEvent): string =>
-  verified.proof === "vouched" ? verified.voucher : verified.event.emitter;
-
-/**
- * Returns whether a source delivers current events. Syncs and imports deliver history in any order,
- * so they are bounded only by the ledger's capacity, not by a rate limit.
- */
-const isLive = ({ path }: EventOrigin): boolean => path !== "sync" && path !== "import";
-
-interface SubjectLimits {
-  readonly events: number;
-  readonly windowS: number;
-  /**
-   * The number of subjects that are tracked. Beyond that, the least recently used subject is
-   * evicted.
-   */
-  readonly subjects: number;
-}
-
-/**
- * The rate limit on observations about one nara. The reference defines this limit, but never
- * applies it. The reference also has no bound on `subjects`.
- */
-export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 2000 };
-
-/**
- * Creates a sliding-window rate limiter for the events about one nara, from all senders together.
- * The window is based on event timestamps, not on arrival times
- * (docs/reference/protocol/events-and-ledger.md §5, rate limit).
- *
- * @param counted stores the timestamps of the counted events, by subject
- */
-export function createSubjectLimiter(
-  { events, windowS, subjects }: SubjectLimits,
-  counted: Map<string, readonly number[]> = new BoundedMap(subjects),
-) {
-  return {
-    /**
-     * Counts an event about `subject` with the timestamp `tS`, in Unix seconds. If the limit is
-     * reached, returns false and does not count the event.
-     */
-    allow(subject: string, tS: number): boolean {
-      // Count events with later timestamps too, so that a sender cannot evade the limit by
-      // backdating.
-      const within = (counted.get(subject) ?? []).filter((earlierS) => earlierS >= tS - windowS);
-      if (within.length >= events) return false;
-      counted.set(subject, [...within, tS]);
-      return true;
-    },
-  };
-}
-
-/**
- * Holds the events that the personality has filtered out (personality-filter.ts), but that the user
- * must still see: teases from or to this nara, and its own notice that its postcard came home. They
- * are not in the ledger or in zines, and do not affect the clout that this nara gives.
- */
-export interface IgnoredEvents {
-  /** Returns whether an event is of a sort that is held here. */
-  isWanted(event: SyncEvent): boolean;
-  /** Stores an event. It must be verified, and must pass `isWanted`. */
-  add(event: SyncEvent): void;
-  get(id: string): SyncEvent | undefined;
-  /** Deletes all events that involve the nara `name`, and returns them. */
-  forget(name: string): readonly SyncEvent[];
-  /** Returns all events, in order of arrival. */
-  all(): readonly SyncEvent[];
-}
-
-const maxIgnoredEvents = 200;
-
-/** @param onlineMinutesOf decides between authors that have equally many events */
-export function createIgnoredEvents(
-  me: string,
-  onAdd: (event: SyncEvent) => void = () => {},
-  onlineMinutesOf: (name: string) => number = () => 0,
-): IgnoredEvents {
-  const events = new Map<string, SyncEvent>();
-
-  /** Evicts the oldest event of the busiest author, so that a flood displaces only itself. */
-  const evict = (): void => {
-    const counts = new Map<string, number>();
-    for (const { emitter } of events.values()) counts.set(emitter, (counts.get(emitter) ?? 0) + 1);
-    const most = Math.max(...counts.values());
-    const [first] = oldestFirst(
-      [...events.values()].filter(({ emitter }) => counts.get(emitter) === most),
-    )
-      .map(({ id, emitter }) => ({ id, minutes: onlineMinutesOf(emitter) }))
-      .sort((a, b) => a.minutes - b.minutes);
-    if (first !== undefined) events.delete(first.id);
-  };
-
-  return {
-    isWanted: ({ kind, payload }) =>
-      kind === "social" &&
-      (payload.type === "tease"
-        ? payload.target === me || payload.actor === me
-        : journeyStepOf(payload.reason) === "postcard-return" &&
-          payload.target === me &&
-          payload.actor === me),
-    add(event) {
-      events.set(event.id, event);
-      if (events.size > maxIgnoredEvents) evict();
-      if (events.has(event.id)) onAdd(event);
-    },
-    get: (id) => events.get(id),
-    forget(name) {
-      const involved = [...events.values()].filter((event) => namesIn(event).includes(name));
-      for (const { id } of involved) events.delete(id);
-      return involved;
-    },
-    all: () => [...events.values()],
-  };
-}

@@ -1,20 +1,20 @@
 /**
- * The keyring maps each nara's name to its public key and id, with trust on first use (TOFU).
- *
- * Not every signed message includes its author's name in the signed bytes. A pin is provisional
- * until a message that does so has been verified. From then on the name is proven: other keys are
- * rejected, and recorded as conflicts that the UI shows (docs/reference/differences.md, Presence
- * and Trust; for the reference, see docs/reference/protocol/identity.md §10).
- *
- * Ids are public, and any nara can claim any id. So a competing claim by another key never causes a
- * message to be dropped. A contested id goes to a trusted nara, and otherwise to the first claimant
- * (docs/explanation/trust-and-life.md).
+ * The keyring is the half of the directory (directory.ts) that maps each nara's name to its public
+ * key and id. It is the only place that pins: it stores what key-claims.ts decides about each claim,
+ * and tells its listeners.
  */
-import type { DropReason } from "../base/drops.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
 import { createTieredStore, isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
+import {
+  type ClaimError,
+  decideClaim,
+  type KeyClaim,
+  type KeyRecord,
+  type KeySource,
+  keySources,
+} from "./key-claims.ts";
 
 export interface KeyConflict {
   readonly name: string;
@@ -27,14 +27,7 @@ export interface IdOwner {
   readonly publicKey: string;
 }
 
-export interface NewPin extends IdOwner {
-  /** Whether this nara's own server has provided the key, or the key is trusted on first use. */
-  readonly source: "server" | "first-use";
-}
-
-export type PinResult = "pinned" | "known" | Extract<DropReason, "key_conflict" | "id_conflict">;
-
-/** The public key and the id of each known nara, pinned to its name on first use. */
+/** Read access to the public key and the id of each known nara. */
 export interface Keyring {
   /**
    * Returns the base64 public key that is pinned for a name; undefined if the name is unknown.
@@ -47,12 +40,6 @@ export interface Keyring {
    */
   ownersOfId(id: string): readonly IdOwner[];
   /**
-   * Records an unproven claim that `id` belongs to `name`. Checkpoint votes identify their voters
-   * by id, so the signature of a vote can later show which claim is true. Does nothing if the
-   * name has no key, or already has an id.
-   */
-  claimId(id: string | undefined, name: string): void;
-  /**
    * Returns when the key of a name was pinned, in monotonic milliseconds; undefined if the name
    * is unknown.
    */
@@ -60,46 +47,10 @@ export interface Keyring {
   /** Returns the id that is pinned for a name; undefined if there is none. */
   idOf(name: string): string | undefined;
   nameOfId(id: string): string | undefined;
-  /** A dry run of `pin`: returns the same result without changing or recording anything. */
-  checkPin(
-    name: string,
-    id: string | undefined,
-    publicKey: string,
-    nameIsSigned?: boolean,
-  ): PinResult;
-  /**
-   * Pins a key whose signature has been verified.
-   * - If the id is missing, empty or too long, only the key is pinned. The id can be added later.
-   * - If the id belongs to another key, the id is ignored.
-   * - If the id belongs to the same key under another name, the call fails, because that
-   *   indicates a newspaper replayed under a different name. If that name is provisional, it may be
-   *   the replay itself, so it gives way once its newspapers have stopped.
-   * Ignored and rejected claims are recorded as conflicts.
-   * @param nameIsSigned whether the signature covers the author's name. A newspaper's signature
-   *   does not. If false, the pin is provisional: another key can replace it until `confirm` is
-   *   called
-   */
-  pin(
-    name: string,
-    claimedId: string | undefined,
-    publicKey: string,
-    nameIsSigned?: boolean,
-  ): PinResult;
-  /**
-   * Pins a key that this nara's own server has provided, replacing any other key for that name.
-   * This nara's own key is never replaced.
-   */
-  pinFromServer(owner: IdOwner): void;
-  /**
-   * Marks a name as proven, because a signature with `publicKey` has covered it. From then on,
-   * other keys for that name are rejected. Returns false if the name is pinned to another key,
-   * for example because the pin changed during verification.
-   */
-  confirm(name: string, publicKey: string): boolean;
   /** Calls a listener when a known name or id is used with another key. */
   onConflict(listener: (conflict: KeyConflict) => void): Cancel;
   /** Calls a listener when a key is pinned. */
-  onKeyPinned(listener: (pin: NewPin) => void): Cancel;
+  onKeyPinned(listener: (pin: IdOwner & { readonly source: KeySource }) => void): Cancel;
   /** Calls a listener when a signature first proves a name. */
   onNameProven(listener: (owner: IdOwner) => void): Cancel;
   /**
@@ -113,10 +64,29 @@ export interface Keyring {
   isProven(name: string): boolean;
   /** Returns how often another key has claimed a name. */
   conflictsOf(name: string): number;
-  /** Removes a nara's key and id. This nara's own are never removed. */
-  forget(name: string): void;
   names(): string[];
   readonly size: number;
+}
+
+/** A keyring that accepts claims. */
+export interface WritableKeyring extends Keyring {
+  /**
+   * Reports that a source has given a name this key and id, and pins what follows from that. Returns
+   * an error if the claim is rejected. The caller must have verified the source's signature.
+   *
+   * @param id ignored if it is empty or too long
+   * @param source default: `howdy`, a message that signs all three
+   */
+  pin(
+    name: string,
+    id: string | undefined,
+    publicKey: string,
+    source?: KeySource,
+  ): ClaimError | undefined;
+  /** A dry run of `pin`: returns the same result without changing or recording anything. */
+  checkPin: WritableKeyring["pin"];
+  /** Removes a nara's key and id. This nara's own are never removed. */
+  forget(name: string): void;
 }
 
 /**
@@ -134,22 +104,16 @@ const maxIdLength = 100;
  * false claims as well as the true owner's claim.
  */
 const maxClaimsOfId = 4;
-/** A provisional name reserves its key for this long. Newspapers renew it at least twice as often. */
-const provisionalTtlMs = 660_000;
 
 /** Ids come straight from the wire, where a missing id is empty. */
-const isUsableId = (id: string | undefined): id is string =>
-  id !== undefined && id !== "" && id.length <= maxIdLength;
+const usableId = (id: string | undefined) => (id && id.length <= maxIdLength ? id : undefined);
 
 interface PinnedKey {
-  readonly publicKey: string;
+  record: KeyRecord;
   /** When the key was pinned, by the monotonic clock. */
   readonly atMs: number;
-  /** When a message last carried this name and key, by the monotonic clock. */
+  /** When a message last carried this name, key and id, by the monotonic clock. */
   renewedAtMs: number;
-  id: string | undefined;
-  /** Whether a signature with this key has covered the name. */
-  isNameProven: boolean;
   conflicts: number;
 }
 
@@ -158,11 +122,8 @@ interface KeyringOptions {
   readonly tierOf?: TierOf;
   /** The naras that the server's operator has erased. Their keys are never pinned. */
   readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
-  /**
-   * Returns the key of a nara whose pin may have been forgotten, while data that it has signed is still
-   * held. Only the server can give the name to another key.
-   */
-  readonly formerKeyOf?: (name: string) => string | undefined;
+  /** Returns the key that has signed the stored events in a name. */
+  readonly storedKeyOf?: (name: string) => string | undefined;
   /** Receives the exceptions of listeners. */
   readonly log?: ErrorLog;
 }
@@ -176,15 +137,15 @@ interface KeyringOptions {
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  { tierOf = () => "new", erasures, formerKeyOf, log }: KeyringOptions = {},
-): Keyring {
+  { tierOf = () => "new", erasures, storedKeyOf, log }: KeyringOptions = {},
+): WritableKeyring {
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
-  const pinListeners = createListeners<NewPin>(log);
+  const pinListeners = createListeners<IdOwner & { source: KeySource }>(log);
   const proofListeners = createListeners<IdOwner>(log);
   const forgetListeners = createListeners<IdOwner>(log);
 
-  const onForgotten = (name: string, { id, publicKey }: PinnedKey): void => {
+  const onForgotten = (name: string, { record: { id, publicKey } }: PinnedKey): void => {
     if (id !== undefined) nameOfId.delete(id);
     forgetListeners.notify({ name, publicKey });
   };
@@ -194,58 +155,35 @@ export function createKeyring(
     onEvicted: onForgotten,
   });
   /** The unproven claimants of each id: trusted naras first, then the most recent claims. */
-  const claims = createTieredStore<readonly IdOwner[]>({
+  const claimants = createTieredStore<readonly IdOwner[]>({
     max: maxPins,
     tierOf: (_id, [first]) => (first === undefined ? "new" : tierOf(first.name)),
   });
 
-  const newPin = (publicKey: string): PinnedKey => ({
-    publicKey,
-    atMs: nowMs(),
-    renewedAtMs: nowMs(),
-    id: undefined,
-    isNameProven: false,
-    conflicts: 0,
-  });
-  byName.set(self.name, { ...newPin(self.publicKey), id: self.id, isNameProven: true });
-  nameOfId.set(self.id, self.name);
-
-  const ownerOf = (id: string): PinnedKey | undefined => {
-    const name = nameOfId.get(id);
-    return name === undefined ? undefined : byName.get(name);
-  };
+  const keyOf = (name: string) => byName.get(name)?.record.publicKey;
   const isTrusted = (name: string): boolean => isTrustedTier(tierOf(name));
-  const hasKey = ({ name, publicKey }: IdOwner): boolean =>
-    byName.get(name)?.publicKey === publicKey;
-
-  const checkPin = (
-    name: string,
-    id: string | undefined,
-    publicKey: string,
-    nameIsSigned = true,
-  ): PinResult => {
-    if (erasures?.has(name, publicKey)) return "key_conflict";
-    const current = byName.get(name);
-    const isSameKey = current?.publicKey === publicKey;
-    if (current?.isNameProven === true && !isSameKey) return "key_conflict";
-    if (!isSameKey && (formerKeyOf?.(name) ?? publicKey) !== publicKey) return "key_conflict";
-    const owner = id === undefined ? undefined : ownerOf(id);
-    if (owner !== undefined && owner !== current && owner.publicKey === publicKey) {
-      const isNamed = nameIsSigned || current?.isNameProven === true;
-      const isReserved = nowMs() - owner.renewedAtMs < provisionalTtlMs;
-      if (owner.isNameProven || (isReserved && !isNamed)) return "id_conflict";
-    }
-    return isSameKey ? "known" : "pinned";
+  const holderOf = (id: string | undefined) => {
+    const name = id === undefined ? undefined : nameOfId.get(id);
+    const pin = name === undefined ? undefined : byName.get(name);
+    return name === undefined || pin === undefined ? undefined : { name, pin };
   };
 
-  /**
-   * Returns whether a claimant gets an id. The claimant wins if the id is free, if the current
-   * owner has the same key, or if only the claimant is trusted.
-   */
-  const winsId = (id: string, { name, publicKey }: IdOwner): boolean => {
-    const ownerName = nameOfId.get(id);
-    if (ownerName === undefined || byName.get(ownerName)?.publicKey === publicKey) return true;
-    return isTrusted(name) && !isTrusted(ownerName);
+  const decide = (name: string, claim: KeyClaim) => {
+    const holder = holderOf(claim.id);
+    return decideClaim(claim, {
+      record: byName.get(name)?.record,
+      storedKey: storedKeyOf?.(name),
+      isOwnName: name === self.name,
+      isErased: erasures?.has(name, claim.publicKey) === true,
+      rival:
+        holder === undefined || holder.name === name
+          ? undefined
+          : {
+              ...holder.pin.record,
+              silentForMs: nowMs() - holder.pin.renewedAtMs,
+              isOutranked: holder.name !== self.name && isTrusted(name) && !isTrusted(holder.name),
+            },
+    });
   };
 
   const forget = (name: string): void => {
@@ -255,91 +193,80 @@ export function createKeyring(
     onForgotten(name, pin);
   };
 
-  const confirm = (name: string, publicKey: string): boolean => {
-    const pin = byName.get(name);
-    if (pin?.publicKey !== publicKey) return false;
-    const wasProven = pin.isNameProven;
-    pin.isNameProven = true;
-    byName.set(name, pin);
-    if (!wasProven) proofListeners.notify({ name, publicKey });
-    return true;
+  /** Stores a name's record, and takes its id from any other name. */
+  const store = (name: string, record: KeyRecord, source: KeySource): void => {
+    const { publicKey, id } = record;
+    if (keyOf(name) !== publicKey) forget(name);
+    const known = byName.get(name);
+    const wasProven = known?.record.isProven === true;
+    if (id !== undefined && id !== known?.record.id) {
+      const loser = holderOf(id)?.pin;
+      if (loser !== undefined) loser.record = { ...loser.record, id: undefined };
+      nameOfId.set(id, name);
+    }
+    const pin = known ?? { record, atMs: nowMs(), renewedAtMs: nowMs(), conflicts: 0 };
+    pin.record = record;
+    if (keySources[source].id === "certain") pin.renewedAtMs = nowMs();
+    // Writing defers the name's eviction, which a message under a foreign name must not do.
+    if (known === undefined || keySources[source].provesName) byName.set(name, pin);
+    if (known === undefined) pinListeners.notify({ name, publicKey, source });
+    if (record.isProven && !wasProven && source !== "server")
+      proofListeners.notify({ name, publicKey });
   };
 
-  /** Pins a key to a name, replacing any other key. A new pin is provisional. */
-  const setKey = (name: string, publicKey: string, source: NewPin["source"]): PinnedKey => {
-    const known = byName.get(name);
-    if (known?.publicKey === publicKey) return known;
-    forget(name);
-    const pin = newPin(publicKey);
-    byName.set(name, pin);
-    pinListeners.notify({ name, publicKey, source });
-    return pin;
+  const addClaimant = (id: string, claimant: IdOwner): void => {
+    const others = (claimants.get(id) ?? []).filter((it) => it.publicKey !== claimant.publicKey);
+    const owners = [claimant, ...others].sort(
+      (a, b) => Number(isTrusted(b.name)) - Number(isTrusted(a.name)),
+    );
+    claimants.set(id, owners.slice(0, maxClaimsOfId));
   };
 
   const noteConflict = (name: string): void => {
     const pin = byName.get(name);
     if (pin !== undefined) pin.conflicts += 1;
-    if (pin !== undefined || formerKeyOf?.(name) !== undefined)
+    if (pin !== undefined || storedKeyOf?.(name) !== undefined)
       conflictListeners.notify({ name, times: pin?.conflicts ?? 1 });
   };
 
+  store(self.name, { publicKey: self.publicKey, id: self.id, isProven: true }, "server");
+
   return {
-    keyOf: (name) => byName.get(name)?.publicKey,
-    keyOfId: (id) => ownerOf(id)?.publicKey,
-    ownersOfId(id) {
-      const [name, pin] = [nameOfId.get(id), ownerOf(id)];
-      const pinned = name && pin ? [{ name, publicKey: pin.publicKey }] : [];
-      const claimed = (claims.get(id) ?? []).filter(hasKey);
-      return [...pinned, ...claimed.filter(({ publicKey }) => publicKey !== pin?.publicKey)];
+    pin(name, claimedId, publicKey, source = "howdy") {
+      const id = usableId(claimedId);
+      const decision = decide(name, { publicKey, id, source });
+      if (decision.error === undefined) {
+        store(name, decision.record, source);
+        const isCandidate =
+          keySources[source].id === "unsigned" && decision.record.id === undefined;
+        if (id !== undefined && isCandidate) addClaimant(id, { name, publicKey });
+      }
+      if (decision.isConflict) noteConflict(name);
+      return decision.error;
     },
-    claimId(id, name) {
-      const pin = byName.get(name);
-      if (pin === undefined || pin.id !== undefined || !isUsableId(id)) return;
-      const { publicKey } = pin;
-      const others = (claims.get(id) ?? []).filter((claim) => claim.publicKey !== publicKey);
-      const owners = [{ name, publicKey }, ...others].sort(
-        (a, b) => Number(isTrusted(b.name)) - Number(isTrusted(a.name)),
+    checkPin: (name, id, publicKey, source = "howdy") =>
+      decide(name, { publicKey, id: usableId(id), source }).error,
+    forget,
+    keyOf,
+    keyOfId: (id) => holderOf(id)?.pin.record.publicKey,
+    ownersOfId(id) {
+      const holder = holderOf(id);
+      const pinned = holder && { name: holder.name, publicKey: holder.pin.record.publicKey };
+      const claimed = (claimants.get(id) ?? []).filter(
+        ({ name, publicKey }) => keyOf(name) === publicKey && publicKey !== pinned?.publicKey,
       );
-      claims.set(id, owners.slice(0, maxClaimsOfId));
+      return pinned === undefined ? claimed : [pinned, ...claimed];
     },
     pinnedAtMs: (name) => byName.get(name)?.atMs,
-    idOf: (name) => byName.get(name)?.id,
+    idOf: (name) => byName.get(name)?.record.id,
     nameOfId: (id) => nameOfId.get(id),
-    checkPin,
-    pin(name, claimedId, publicKey, nameIsSigned = true) {
-      const id = isUsableId(claimedId) ? claimedId : undefined;
-      const result = checkPin(name, id, publicKey, nameIsSigned);
-      if (result !== "pinned" && result !== "known") {
-        noteConflict(name);
-        return result;
-      }
-      const pin = setKey(name, publicKey, "first-use");
-      pin.renewedAtMs = nowMs();
-      if (nameIsSigned) confirm(name, publicKey);
-      if (id === undefined || id === pin.id) return result;
-      if (pin.id !== undefined || !winsId(id, { name, publicKey })) {
-        noteConflict(name);
-        return result;
-      }
-      const earlier = ownerOf(id);
-      if (earlier !== undefined) earlier.id = undefined;
-      pin.id = id;
-      nameOfId.set(id, name);
-      return result;
-    },
-    pinFromServer({ name, publicKey }) {
-      if (name !== self.name && !erasures?.has(name, publicKey))
-        setKey(name, publicKey, "server").isNameProven = true;
-    },
-    confirm,
     onConflict: conflictListeners.add,
     onKeyPinned: pinListeners.add,
     onNameProven: proofListeners.add,
     onKeyForgotten: (listener) =>
       forgetListeners.add(({ name, publicKey }) => listener(name, publicKey)),
-    isProven: (name) => byName.get(name)?.isNameProven === true,
+    isProven: (name) => byName.get(name)?.record.isProven === true,
     conflictsOf: (name) => byName.get(name)?.conflicts ?? 0,
-    forget,
     names: () => Array.from(byName.entries(), ([name]) => name),
     get size() {
       return byName.size;
@@ -356,7 +283,7 @@ export async function verifyListAndConfirmName(
   {
     keyring,
     crypto,
-  }: { keyring: Pick<Keyring, "keyOf" | "confirm">; crypto: Pick<Crypto, "verify"> },
+  }: { keyring: Pick<WritableKeyring, "keyOf" | "pin">; crypto: Pick<Crypto, "verify"> },
   name: string,
   claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
 ): Promise<boolean> {
@@ -365,5 +292,5 @@ export async function verifyListAndConfirmName(
   const publicKey = decodeBase64(key);
   const claim = publicKey && claimOf(publicKey);
   const isValid = claim !== undefined && (await crypto.verify([claim]))[0] === true;
-  return isValid && keyring.confirm(name, key);
+  return isValid && keyring.pin(name, undefined, key, "signature") === undefined;
 }

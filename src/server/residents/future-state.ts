@@ -6,11 +6,8 @@
  */
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { LifeSummary } from "../../nara/life/evidence.ts";
-import {
-  type Acquaintance,
-  type AcquaintanceSource,
-  pinAcquaintance,
-} from "../../nara/trust/acquaintances.ts";
+import type { Runtime } from "../../nara/runtime/runtime.ts";
+import { type Acquaintance, pinAcquaintance } from "../../nara/trust/acquaintances.ts";
 
 /** The summaries and events with a time in the future, as they were stored. */
 export interface FutureState {
@@ -66,7 +63,10 @@ export function withStoredTimes(
 }
 
 /** Gives a running resident the stored times of a life, unless the name has a new owner. */
-export function reinstateLife({ keyring, lives }: AcquaintanceSource, stored: Acquaintance): void {
+export function reinstateLife(
+  { keyring, lives }: Pick<Runtime, "keyring" | "lives">,
+  stored: Acquaintance,
+): void {
   const { name, publicKey, life } = stored;
   if ((keyring.keyOf(name) ?? publicKey) !== publicKey || !pinAcquaintance(keyring, stored)) return;
   const current = lives.summaryOf(name);

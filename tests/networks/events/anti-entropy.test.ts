@@ -125,7 +125,7 @@ test.each(["proven", "provisional"])(
     expect(await scene.fetchesDuring(6)).toEqual([]);
     expect(heldBy(ana, teases)).toEqual([]);
     if (key === "proven") await scene.add(ana, [greeting]);
-    else ana.runtime.keyring.pin(author.name, author.id, author.publicKey, false);
+    else ana.runtime.keyring.pin(author.name, author.id, author.publicKey, "newspaper");
     await scene.clock.pass({ minutes: 3 });
     expect(heldBy(ana, teases)).toEqual(teases);
   },
@@ -162,7 +162,7 @@ test("a page of events that only one of two peers can verify does not block thei
   expect(await scene.fetchesDuring(12)).toEqual([]);
 
   // The server vouches for Alice's key.
-  bob.runtime.keyring.pinFromServer(testIdentityNamed("twin", crypto));
+  bob.runtime.keyring.pin("twin", undefined, testIdentityNamed("twin", crypto).publicKey, "server");
   await scene.clock.pass({ minutes: 10 });
   expect(heldBy(bob, disputed)).toHaveLength(disputed.length);
 });

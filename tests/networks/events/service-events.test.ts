@@ -413,7 +413,7 @@ test("nobody takes the name of an author whose key is forgotten, unless the serv
   ];
   expect(await dropsOf(ana, forged)).toEqual({ key_conflict: 2 });
   expect(messagesAt(ana)).toEqual(["by erin"]);
-  ana.runtime.keyring.pinFromServer(impostor);
+  ana.runtime.keyring.pin(impostor.name, undefined, impostor.publicKey, "server");
   expect(messagesAt(ana)).toEqual([]);
 });
 

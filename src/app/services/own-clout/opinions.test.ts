@@ -10,7 +10,7 @@ import { sumPoints } from "../../../nara/projections/clout-limits.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import { unlimited } from "../../../nara/testing/unlimited-clout.ts";
-import { createIgnoredEvents } from "../../../nara/trust/ingestion.ts";
+import { createIgnoredEvents } from "../../../nara/trust/ignored-events.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import type { CloutReport } from "./clout-reports.ts";
 import { explainOpinion, giverOf, opinionsOfMe, pointsFrom } from "./opinions.ts";

@@ -6,7 +6,7 @@ import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import { unlimited } from "../../../nara/testing/unlimited-clout.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
-import { createIgnoredEvents } from "../../../nara/trust/ingestion.ts";
+import { createIgnoredEvents } from "../../../nara/trust/ignored-events.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import type { RecalledEvent } from "./event-filter.ts";
 import { type EventQuery, eventPage } from "./event-pages.ts";

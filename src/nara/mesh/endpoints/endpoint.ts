@@ -27,7 +27,7 @@ import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
 import type { EventOrigin } from "../../trust/event-verifier.ts";
 import type { Ingestion } from "../../trust/ingestion.ts";
-import type { Keyring } from "../../trust/keyring.ts";
+import type { WritableKeyring } from "../../trust/keyring.ts";
 import type { Caller } from "../wire/http.ts";
 import type { MeshPath, Postcard } from "../wire/protocol.ts";
 import type { WorkBudget } from "./work-budget.ts";
@@ -133,7 +133,7 @@ export interface EndpointDeps
   readonly clock: Clock;
   readonly random: Pick<Random, "bytes">;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly keyring: Pick<Keyring, "confirm" | "idOf" | "keyOf">;
+  readonly keyring: Pick<WritableKeyring, "pin" | "idOf" | "keyOf">;
   readonly ledger: Ledger;
   readonly lives: ReportLookup & Pick<Lives, "hasExpired">;
   readonly clout: Pick<Clout, "scores">;

@@ -14,11 +14,8 @@ import { shuffled } from "../../base/random.ts";
 import type { LifeSummary } from "../../life/evidence.ts";
 import { isAbsent } from "../../life/evidence.ts";
 import { acquaintancesResponse } from "../../mesh/endpoints/acquaintances.ts";
-import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
-import { maxPins } from "../../trust/keyring.ts";
-import { namesPerRequest, pinOwners } from "./missing-keys.ts";
 
 /**
  * The number of bootstrap peers to query if the first one does not confirm what this nara believes.
@@ -42,7 +39,7 @@ const syncOverlapMs = 1_800_000;
 export const sameTimeWithinMs = 60_000;
 
 export function createBootstrapClient(nara: ServiceContext) {
-  const { me, keyring, lives, mesh, trust } = nara;
+  const { me, directory, lives, mesh, trust } = nara;
   const others = (): readonly BootstrapPeer[] =>
     mesh.bootstrapPeers().filter(({ name }) => name !== me.name);
 
@@ -68,7 +65,7 @@ export function createBootstrapClient(nara: ServiceContext) {
 
   const pinAll = (): void => {
     for (const peer of others()) {
-      keyring.pinFromServer(peer);
+      directory.pin(peer.name, undefined, peer.publicKey, "server");
       detach(resolveAddress(peer), nara.log);
     }
   };
@@ -119,7 +116,7 @@ export function createBootstrapClient(nara: ServiceContext) {
     if (trust.policy().adoptsAllLives) return true;
     const { startTimeS } = lives.lifeOf(name);
     const isEarlier = startTimeS === 0 || startMs < startTimeS * 1000 - sameTimeWithinMs;
-    const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
+    const isSameNara = (directory.keyOf(name) ?? publicKey) === publicKey;
     return isSameNara && startMs > 0 && isEarlier;
   };
 
@@ -144,22 +141,15 @@ export function createBootstrapClient(nara: ServiceContext) {
     listed = new Set(entries.map(({ name }) => name));
     trust.setRecommended(entries.filter(({ isTrusted }) => isTrusted));
     for (const entry of entries.filter(shouldAdopt)) {
-      if (pinAcquaintance(keyring, entry)) lives.adoptFromBootstrapPeers(entry.name, entry.life);
+      if (pinAcquaintance(directory, entry)) lives.adoptFromBootstrapPeers(entry.name, entry.life);
     }
     return true;
   };
 
-  let unchecked: ReadonlySet<string> | undefined;
   return {
     /** Pins the bootstrap peers' keys as listed by the relay, and looks up their addresses. */
     pinAll,
     fetchAcquaintances,
-    startCheckingNames(): void {
-      unchecked = checkNewNames(nara);
-    },
-    /** Returns false while the relay has yet to confirm which key owns the name. */
-    isChecked: (name: string) => !unchecked?.has(name),
-    uncheckedNames: (): readonly string[] => [...(unchecked ?? [])],
   };
 }
 
@@ -174,69 +164,4 @@ function confirms(reported: LifeSummary, believed: LifeSummary, nowMs: number): 
     isClose(uptimeMsOf(reported), uptimeMsOf(believed)) &&
     (believed.startMs === 0 || isClose(reported.startMs, believed.startMs))
   );
-}
-
-/** The `batch` delay collects the names from one burst of howdys into a single request. */
-const checkDelayMs = { batch: 500, afterFailure: 5000 };
-
-/**
- * Checks each newly met name with the relay. A name belongs to one key across the whole server, but
- * a nara sees only its own village, where an impostor could claim the name first. If the relay
- * returns a different key, that key is pinned, which discards the impostor.
- *
- * @returns A live set of the names that are not checked yet.
- */
-function checkNewNames(nara: ServiceContext): ReadonlySet<string> {
-  const { keyring, ledger, mesh } = nara;
-  const unchecked = new Set<string>();
-  if (mesh.findOwners === undefined) return unchecked;
-  let isChecking = false;
-
-  const guard = createItemGuard(nara, "the look-up of a name");
-  /** The names whose last request failed. Each is retried alone, so that it cannot block others. */
-  const failed = new Set<string>();
-
-  const nextBatch = (): string[] => {
-    for (const name of failed) if (!unchecked.has(name)) failed.delete(name);
-    const [first] = unchecked;
-    if (first !== undefined && failed.has(first)) return [first];
-    return [...unchecked].filter((name) => !failed.has(name)).slice(0, namesPerRequest);
-  };
-
-  const checkBatch = async (): Promise<void> => {
-    const names = nextBatch();
-    if ((await pinOwners(nara, names)) === undefined) {
-      for (const name of names) {
-        if (failed.has(name) && mesh.unreachableReason() === undefined)
-          guard.setAside(name, "the server cannot answer");
-        failed.add(name);
-        // Move the name to the end of the queue.
-        if (unchecked.delete(name)) unchecked.add(name);
-      }
-      return void nara.after(checkDelayMs.afterFailure, () => checkBatch());
-    }
-    for (const name of names) unchecked.delete(name);
-    isChecking = unchecked.size > 0;
-    if (isChecking) nara.after(0, () => checkBatch());
-  };
-
-  // The events of an evicted key may still be forged.
-  keyring.onKeyForgotten((name) => {
-    if (ledger.authorKeyOf(name) === undefined || unchecked.size >= maxPins) unchecked.delete(name);
-  });
-  const check = (name: string): void => {
-    unchecked.add(name);
-    if (!isChecking) nara.after(checkDelayMs.batch, () => checkBatch());
-    isChecking = true;
-  };
-  keyring.onKeyPinned(({ name, source }) => source === "server" || check(name));
-  // Stored events bind their author's name even without a pin, and service events do so indefinitely.
-  // But the server may since have reassigned the name.
-  keyring.onConflict(({ name }) => {
-    const publicKey = ledger.authorKeyOf(name);
-    if (publicKey === undefined) return;
-    if (keyring.keyOf(name) === undefined || ledger.serviceEventsBy(publicKey).length > 0)
-      check(name);
-  });
-  return unchecked;
 }

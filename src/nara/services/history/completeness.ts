@@ -9,7 +9,7 @@ import { err, ok, type Result } from "../../base/result.ts";
 import { retry } from "../../base/retry.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type AntiEntropy, findPrimaryResident } from "./anti-entropy.ts";
-import { pinOwners } from "./missing-keys.ts";
+import { pinOwners } from "./name-owners.ts";
 import type { ServiceEventSync } from "./service-events.ts";
 
 /** Why a history that has arrived is not complete. */

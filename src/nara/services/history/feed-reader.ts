@@ -17,13 +17,8 @@ import {
   initialCursor,
   isInteraction,
 } from "../../sync/changes.ts";
-import {
-  fetchKeys,
-  findMissingKeys,
-  maxMissingKeys,
-  pinAuthors,
-  restoreKeys,
-} from "./missing-keys.ts";
+import { fetchKeys, findMissingKeys, maxMissingKeys, restoreKeys } from "./missing-keys.ts";
+import { pinAuthors } from "./name-owners.ts";
 import { type PullHooks, type RunJob, respondingPeers } from "./pull.ts";
 import { jobs, kindsAboutLives } from "./pull-jobs.ts";
 

@@ -15,7 +15,7 @@ import { shuffled } from "../../base/random.ts";
 import { backoffMs, retry } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { builtInService } from "../../runtime/service.ts";
-import type { IngestionResult } from "../../trust/ingestion.ts";
+import type { IngestionResult } from "../../trust/list-ingestion.ts";
 import { presenceService } from "../presence/presence.ts";
 import { createAntiEntropy, findBuiltInInterests } from "./anti-entropy.ts";
 import { createRecovery } from "./boot-recovery.ts";
@@ -24,6 +24,7 @@ import { createCloutFetcher } from "./clout-fetcher.ts";
 import { completeHistory } from "./completeness.ts";
 import { builtInFilterOf } from "./feed-reader.ts";
 import { createFetcher, feedBackoff, syncedSpanNs } from "./fetcher.ts";
+import { checkNewNames } from "./name-owners.ts";
 import { startFetchingSummaries } from "./peer-summaries.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
 import { jobs } from "./pull-jobs.ts";
@@ -55,10 +56,14 @@ export const historyService = builtInService({
     const fetcher = createFetcher(nara, presence);
     const { run, fetch, reachableNames, rankPeers, isGoNara, needsWholeHistory } = fetcher;
 
+    let unchecked: ReadonlySet<string> = new Set();
+    /** Returns false while the relay has yet to confirm which key owns the name. */
+    const isChecked = (name: string): boolean => !unchecked.has(name);
+
     const feedDeps = {
       nara,
       run,
-      isChecked: bootstrapClient.isChecked,
+      isChecked,
       peers: () => (fetcher.isStopped() ? [] : rankPeers().filter((name) => !isGoNara(name))),
       onIngested(result: IngestionResult, peer: string): void {
         if (!recovery.isDone()) recovery.countIngested(result, peer);
@@ -174,7 +179,7 @@ export const historyService = builtInService({
 
     return {
       rankPeers,
-      isChecked: bootstrapClient.isChecked,
+      isChecked,
       /**
        * Resolves when peers have supplied the history, apart from checkpoints. A pending hey_there is
        * sent at once, because the fetching follows it.
@@ -182,7 +187,7 @@ export const historyService = builtInService({
       async waitUntilComplete(signal?: AbortSignal) {
         nara.heyThereNeeded.notify();
         await recovery.loaded;
-        const { uncheckedNames } = bootstrapClient;
+        const uncheckedNames = () => [...unchecked];
         return completeHistory(
           { ...clout, nara, antiEntropy, serviceEvents, uncheckedNames },
           signal,
@@ -198,7 +203,7 @@ export const historyService = builtInService({
       onProgress: recovery.onProgress,
       start() {
         startFetchingSummaries(nara, rankPeers);
-        bootstrapClient.startCheckingNames();
+        unchecked = checkNewNames(nara);
         scheduleBootstrapQuery(firstBootstrapQueryMs);
         detach(recovery.run(), nara.log);
         nara.every(

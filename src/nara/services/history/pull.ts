@@ -20,7 +20,7 @@ import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOverloaded, type SyncOptions } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { cursorAfter, type SyncResponse } from "../../sync/sync-response.ts";
-import type { IngestionResult } from "../../trust/ingestion.ts";
+import type { IngestionResult } from "../../trust/list-ingestion.ts";
 
 export interface PullJob {
   readonly query: PullQuery;

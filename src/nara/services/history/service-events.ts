@@ -12,11 +12,12 @@ import pLimit from "p-limit";
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { detach } from "../../base/listeners.ts";
 import { err, ok, type Result } from "../../base/result.ts";
-import { retry } from "../../base/retry.ts";
+import { backoffMs } from "../../base/retry.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { labelOf, serviceEvent } from "../../events/service-event.ts";
 import type { SyncEventOf } from "../../events/sync-event.ts";
 import { unknownKindStatus } from "../../mesh/wire/http.ts";
+import { createBackgroundTask } from "../../runtime/background-task.ts";
 import { serviceEventsPerMinute } from "../../runtime/emitter.ts";
 import { changesRequest } from "../../sync/changes.ts";
 import {
@@ -57,7 +58,7 @@ type OwnEvent = SyncEventOf<"service">;
 
 const maxReceivers = 16;
 /** A nara that has just started is not known to its peers yet, so the first retry is quick. */
-const sendBackoff = { firstMs: 250, maxMs: 4000 };
+const retryDelayMs = (retries: number) => backoffMs({ firstMs: 250, maxMs: 4000 }, retries);
 /** The longest time between two polls, and thus about the longest delay within a village. */
 const maxPeriodMs = 60_000;
 /** The number of this nara's latest events whose delivery is remembered. */
@@ -129,24 +130,17 @@ export function createServiceEventSync(
     return sent.value ? ok(undefined) : err("refused");
   };
 
-  const deliver = async (event: OwnEvent): Promise<DeliveryResult> => {
-    let delivery: DeliveryResult | undefined;
-    const attempt = async (): Promise<boolean> => {
-      if (!nara.ledger.has(event.id)) return true;
-      const primary = findPrimaryResident(nara);
-      delivery = await (primary === undefined
-        ? sendToPeers(event)
-        : sendToResident(primary, event));
-      return delivery !== undefined;
-    };
-    await retry(attempt, { ...sendBackoff, clock: nara });
-    return delivery ?? err("forgotten");
+  /** Resolves with undefined if a retry may succeed. */
+  const deliver = async (event: OwnEvent): Promise<DeliveryResult | undefined> => {
+    if (!nara.ledger.has(event.id)) return err("forgotten");
+    const primary = findPrimaryResident(nara);
+    return primary === undefined ? sendToPeers(event) : sendToResident(primary, event);
   };
 
   /** The undelivered events, oldest first, each with the function that reports its outcome. */
   const outbox = new Map<OwnEvent, (delivery: DeliveryResult) => void>();
-  /** The labels whose events are being sent. */
-  const activeLabels = new Set<string>();
+  /** One task for each label, so that a kind without receivers delays no other. */
+  const senders = new Map<string, ReturnType<typeof createBackgroundTask>>();
 
   const finish = (event: OwnEvent, delivery: DeliveryResult): void => {
     outbox.get(event)?.(delivery);
@@ -154,11 +148,14 @@ export function createServiceEventSync(
   };
 
   /** Sends one kind's events in turn, so that a burst or an outage has one retry loop, not hundreds. */
-  const drain = async (label: string): Promise<void> => {
-    activeLabels.add(label);
-    for (const event of outbox.keys())
-      if (labelOf(event.payload) === label) finish(event, await deliver(event));
-    activeLabels.delete(label);
+  const sendQueued = async (label: string): Promise<boolean> => {
+    for (const event of outbox.keys()) {
+      if (labelOf(event.payload) !== label) continue;
+      const delivery = await deliver(event);
+      if (delivery === undefined) return false;
+      finish(event, delivery);
+    }
+    return true;
   };
 
   nara.onEvent((event) => {
@@ -168,9 +165,14 @@ export function createServiceEventSync(
     // The ledger thus bounds the outbox, even while its oldest event cannot be delivered.
     for (const queued of outbox.keys())
       if (!nara.ledger.has(queued.id)) finish(queued, err("forgotten"));
-    deliveries.set(event.id, new Promise((resolve) => outbox.set(event, resolve)));
     const label = labelOf(event.payload);
-    if (!activeLabels.has(label)) detach(drain(label), nara.log);
+    const isSending = [...outbox.keys()].some(({ payload }) => labelOf(payload) === label);
+    deliveries.set(event.id, new Promise((resolve) => outbox.set(event, resolve)));
+    const sender =
+      senders.get(label) ??
+      createBackgroundTask(nara, () => sendQueued(label), undefined, retryDelayMs);
+    senders.set(label, sender);
+    if (!isSending) void sender.run();
   });
 
   const isWithinRate = createRateLimit(nara.clock, maxAuthors);

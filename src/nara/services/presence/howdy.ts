@@ -241,7 +241,7 @@ const envelope: Envelope<Howdy> = {
 
 const stages = stagesWithOwnKey<Howdy>(({ payload }) => ({
   name: payload.from,
-  nameIsSigned: true,
+  source: "howdy",
   id: "",
   publicKey: payload.me.publicKey,
 }));

@@ -148,7 +148,7 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
         const isNeeded = retentionRules.some((rule) => rule(name));
         return !isNeeded && lives.hasExpired(name);
       });
-      names.forEach(keyring.forget);
+      names.forEach(directory.forget);
       ledger.removeNaras(names, ({ kind }) => kind === "service");
     },
     onChange: changes.add,

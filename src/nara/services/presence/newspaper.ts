@@ -110,7 +110,7 @@ const envelope: Envelope<Newspaper> = {
 
 const stages = stagesWithOwnKey<Newspaper>(({ payload }) => ({
   name: payload.from,
-  nameIsSigned: false,
+  source: "newspaper",
   id: payload.status.id,
   publicKey: payload.status.publicKey,
 }));

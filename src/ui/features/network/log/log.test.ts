@@ -14,7 +14,7 @@ import { heartbeatPayload } from "../../../../nara/events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../../nara/testing/add-event.ts";
-import { createIgnoredEvents } from "../../../../nara/trust/ingestion.ts";
+import { createIgnoredEvents } from "../../../../nara/trust/ignored-events.ts";
 import { findObjectingTrait } from "../../../../nara/trust/personality-filter.ts";
 import { asShownName } from "../../../../shared/display-name.ts";
 import { sampleEvent } from "../../../testing/sample-event.ts";
