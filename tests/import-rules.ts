@@ -123,7 +123,7 @@ const naraFilesForPages = sources(
   "nara/identity/appearance.ts",
   "nara/web-api/quips.ts",
   "app/activity/(?:activity|journeys).ts",
-  "app/view/(?:album-items|view-parts).ts",
+  "app/view/(?:absent-neighbour|album-items|view-parts).ts",
   "app/base/(?:characters|regulars|rounding).ts",
   "app/services/dreams/places.ts",
   "app/services/friends/letter-limit.ts",

@@ -14,12 +14,14 @@ import {
 } from "../app/base/app-ports.ts";
 import { hpke } from "../app/base/hpke.ts";
 import type { ServerApi } from "../app/base/server-api.ts";
+import { appearancesService } from "../app/services/appearances.ts";
 import { backupService } from "../app/services/backup.ts";
 import { connectivityService } from "../app/services/connectivity.ts";
 import { markEstablished } from "../app/services/established-name.ts";
 import { invitationTtlMs } from "../app/services/friends/contacts.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
 import { gateService } from "../app/services/gate.ts";
+import { naraCacheService } from "../app/services/nara-cache.ts";
 import { oneDeviceService } from "../app/services/one-device.ts";
 import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
@@ -269,6 +271,8 @@ export interface LibraryTransport {
 /** The services behind the library's API. Dreams, the album and the like exist only in the page. */
 const libraryServices = [
   oneDeviceService,
+  naraCacheService,
+  appearancesService,
   connectivityService,
   deviceSyncService,
   storedNoteService,
@@ -424,6 +428,7 @@ export function createLibraryNara<Custom extends Service>(
     }).finally(() => {
       for (const cleanUp of cleanups) cleanUp();
     });
+    await runtime.apiOf(naraCacheService).load();
     if (!(await userData.load()).ok)
       throw new PersistenceError(
         "storage-unavailable",
@@ -498,7 +503,11 @@ export function createLibraryNara<Custom extends Service>(
       const { timeoutMs = defaultTimeoutMs } = options;
       let outcome: Result<void, IncompleteReason> | undefined;
       const waiting = new AbortController();
-      const ended = history.waitUntilComplete(waiting.signal).then((result) => (outcome = result));
+      const ended = history.waitUntilComplete(waiting.signal).then(async (result) => {
+        outcome = result;
+        // The history has introduced the sleepers, whose faces take one more request.
+        if (result?.ok) await runtime.apiOf(appearancesService).flush();
+      });
       await waitAtMost(ports.clock, timeoutMs, Promise.race([ended, closed]));
       waiting.abort();
       if (outcome !== undefined) return outcome.ok ? outcome : historyError(outcome.error);

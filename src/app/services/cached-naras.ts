@@ -1,7 +1,7 @@
 /**
- * The records of the nara cache (nara-cache.ts), and their stored form. Each record is one entry of
- * the `DeviceStore`, so the cost of a write does not depend on how much is cached. The service worker
- * reads them too.
+ * The contents of the nara cache (nara-cache.ts), and their stored form. Each record and withdrawal
+ * is one entry of the `DeviceStore`, so the cost of a write does not depend on how much is cached.
+ * The service worker reads them too.
  */
 
 import * as v from "valibot";
@@ -11,12 +11,13 @@ import { characters } from "../base/characters.ts";
 
 const finite = v.pipe(v.number(), v.finite());
 
-export const cachedNaraSchema = v.object({
+const cachedNaraSchema = v.object({
   name: v.string(),
   publicKey: v.string(),
   id: v.string(),
   aura: v.object({ primary: v.string(), secondary: v.string() }),
   personality: v.object({ agreeableness: finite, sociability: finite, chill: finite }),
+  /** The browser badge, or "". The rest of a flair changes too often. */
   flair: v.optional(v.string(), ""),
   nickname: v.optional(v.string(), ""),
   character: v.optional(v.picklist(characters)),
@@ -24,6 +25,12 @@ export const cachedNaraSchema = v.object({
   lastSeenAtMs: v.optional(finite, 0),
 });
 export type CachedNara = v.InferOutput<typeof cachedNaraSchema>;
+
+/** A nara retains an absent neighbour for as long (nara/life/lives.ts). */
+const maxAbsenceMs = 7 * 86_400_000;
+
+export const isRecent = ({ lastSeenAtMs }: CachedNara, nowMs: number): boolean =>
+  nowMs - lastSeenAtMs < maxAbsenceMs;
 
 const withdrawalSchema = v.object({
   name: v.string(),
@@ -36,11 +43,40 @@ export type Withdrawal = v.InferOutput<typeof withdrawalSchema>;
 /** Why the server has withdrawn a nara: its user has deleted it, or the operator has blocked it. */
 export type WithdrawalReason = Withdrawal["reason"];
 
+export const withdrawalIdOf = ({ name, key }: Pick<Withdrawal, "name" | "key">): string =>
+  key === undefined ? `withdrawn name ${name}` : `withdrawn key ${key}`;
+
+/** Holds withdrawals in the order in which they were set, and finds them by key or by name. */
+export function indexWithdrawals(initial: readonly Withdrawal[] = []) {
+  const byId = new Map<string, Withdrawal>();
+  const latestByName = new Map<string, Withdrawal>();
+
+  const set = (id: string, withdrawal: Withdrawal | undefined): void => {
+    const before = byId.get(id);
+    byId.delete(id);
+    if (before && latestByName.get(before.name) === before) latestByName.delete(before.name);
+    if (withdrawal === undefined) return;
+    byId.set(id, withdrawal);
+    latestByName.set(withdrawal.name, withdrawal);
+  };
+  for (const withdrawal of initial) set(withdrawalIdOf(withdrawal), withdrawal);
+
+  return {
+    byId: byId as ReadonlyMap<string, Withdrawal>,
+    set,
+    reasonFor(name: string, key: string | undefined): WithdrawalReason | undefined {
+      if (key === undefined) return latestByName.get(name)?.reason;
+      const found = byId.get(withdrawalIdOf({ name, key })) ?? byId.get(withdrawalIdOf({ name }));
+      return found?.reason;
+    },
+  };
+}
+
 /** Returns the prefix of all entries of one nara's cache. */
 export const cachePrefixOf = (publicKey: string): string => `cache of ${publicKey} `;
 
 /**
- * Reads a nara's cache. A malformed entry is skipped.
+ * Reads a nara's cache, with the oldest withdrawal first. A malformed entry is skipped.
  *
  * @throws if the store cannot be read
  */
@@ -48,6 +84,19 @@ export async function readCache(device: Pick<DeviceStore, "list">, publicKey: st
   const texts = Array.from(await device.list(cachePrefixOf(publicKey)), ([, text]) => text);
   return {
     naras: texts.flatMap((text) => parseJsonAs(cachedNaraSchema, text) ?? []),
-    withdrawals: texts.flatMap((text) => parseJsonAs(withdrawalSchema, text) ?? []),
+    withdrawals: texts
+      .flatMap((text) => parseJsonAs(withdrawalSchema, text) ?? [])
+      .sort((a, b) => a.atMs - b.atMs),
   };
+}
+
+/** Parses the cache that pages of an earlier release have left in local storage. */
+export function parsePageCache(text: string): CachedNara[] {
+  const entries = parseJsonAs(v.array(v.array(v.string())), text) ?? [];
+  return entries.flatMap(([id = "", json]) => {
+    const [publicKey, ...name] = id.split(" ");
+    const nara = { ...parseJsonAs(v.looseObject({}), json), publicKey, name: name.join(" ") };
+    const parsed = v.safeParse(cachedNaraSchema, nara);
+    return parsed.success ? parsed.output : [];
+  });
 }

@@ -36,7 +36,15 @@ export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): 
       const keyOf = (name: string): string | undefined =>
         keyring.keyOf(name) ??
         residents.find((resident) => resident.name === name)?.publicKey ??
-        contacts?.keyOf(name);
+        contacts?.keyOf(name) ??
+        cache.records.get(name)?.publicKey;
+
+      /** Until the server has listed the residents, those of the last visit count. */
+      const isResident = (key: string, name = ""): boolean => {
+        if (residents.length > 0) return residents.some(({ publicKey }) => publicKey === key);
+        const cached = cache.records.get(name);
+        return cached?.character !== undefined && cached.publicKey === key;
+      };
 
       const tiesOf = ({ name, key = name && keyOf(name) }: NaraReference): Ties => ({
         withdrawal: cache.withdrawalOf({ name, key }),
@@ -44,7 +52,7 @@ export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): 
           isOwn: key === me.publicKey,
           isBlockedByUser: contacts?.isBlocked(key) === true,
           isFriend: contacts?.isFriend(key) === true,
-          isResident: residents.some(({ publicKey }) => publicKey === key),
+          isResident: isResident(key, name),
         }),
       });
 

@@ -1,35 +1,56 @@
 /**
  * The one cache of the naras that this nara has met. A nara forgets its neighbours when it stops, so
- * the cache stands in until the residents have responded, and where there are none. It also holds
+ * the cache stores the directory's answers, and offers them again as its lowest source. It also holds
  * which naras the server has withdrawn. It filters nothing: that is the job of the gate.
  *
- * 1. A name has at most one record, which belongs to one key.
- * 2. A withdrawal belongs to a key. The name decides only where a key is unknown, because a name can
+ * Invariants:
+ * 1. A name has at most one record. It is created when the nara is online or retained, and deleted
+ *    when the name has another key.
+ * 2. Once the residents have listed the village, only its naras and retained ones have a record.
+ * 3. A withdrawal belongs to a key. The name decides only where a key is unknown, because a name can
  *    pass to another key.
- * 3. A deleted nara has no record, whatever arrives later.
- * 4. Records and withdrawals are bounded.
- * 5. Nothing is written before the store has been read, and what this run has learnt wins over what
+ * 4. A deleted nara has no record, whatever arrives later.
+ * 5. Both are bounded. A full cache evicts passers-by first, then regulars, and never a nara that is
+ *    online or retained.
+ * 6. Nothing is written before the store has been read, and what this run has learnt wins over what
  *    was stored. Without a device, the cache lasts as long as the nara.
+ * 7. A website village leaves no record, and changes none.
  */
 
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
-import { builtInService, type Service } from "../../nara/runtime/service.ts";
+import { browserBadge } from "../../nara/identity/flair.ts";
+import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { builtInService, type Service, type ServiceContext } from "../../nara/runtime/service.ts";
+import { historyService } from "../../nara/services/history/history.ts";
+import { presenceService } from "../../nara/services/presence/presence.ts";
 import { appPorts } from "../base/app-ports.ts";
+import { findCharacter } from "../base/characters.ts";
+import { isRegular } from "../base/regulars.ts";
+import { openCacheStore } from "./cache-store.ts";
 import {
   type CachedNara,
-  cachePrefixOf,
-  readCache,
+  indexWithdrawals,
+  isRecent,
   type Withdrawal,
   type WithdrawalReason,
+  withdrawalIdOf,
 } from "./cached-naras.ts";
 
 export interface NaraCache {
   /** Resolves when the store has been read, or the attempt has failed. */
   load(): Promise<void>;
+  readonly records: ReadonlyMap<string, CachedNara>;
   list(): readonly { readonly name: string; readonly key: string }[];
+  /** Adds records for the names that have none. Resolves with whether they were stored. */
+  adopt(records: readonly CachedNara[]): Promise<boolean>;
+  /** Replaces the keys whose records are retained, such as those of friends. */
+  retain(keys: readonly string[]): void;
+  /** Returns whether the residents have listed the village's naras. */
+  isVillageListed(): boolean;
+  /** Calls a listener with the name of a record that was added, changed or deleted. */
+  onChange(listener: (name: string) => void): Cancel;
   withdrawalOf(nara: {
     readonly name?: string | undefined;
     readonly key?: string | undefined;
@@ -45,93 +66,187 @@ interface WithdrawnNara {
   readonly key: string | undefined;
 }
 
+/** Room for the maximum number of friends, and for as many others. */
+export const maxCachedNaras = 200;
 export const maxWithdrawals = 2000;
+/** A later sighting alone changes a record at most this often, so that heartbeats cause no writes. */
+const sightingStepMs = 300_000;
 
 export const naraCacheService: Service<NaraCache> = builtInService({
   name: "nara-cache",
-  needs: { ports: appPorts },
-  setup(nara, { ports: { device } }) {
-    const prefix = cachePrefixOf(nara.me.publicKey);
-    const naras = new Map<string, CachedNara>();
-    /** By name, oldest first. A name has one for each key that has held it. */
-    const withdrawals = new Map<string, Withdrawal>();
-    const byKey = new Map<string, Withdrawal>();
-    const byName = new Map<string, Withdrawal>();
-    const listeners = createListeners<WithdrawnNara>(nara.log);
-    const unsaved = new Map<string, object | undefined>();
-    let isLoaded = false;
+  needs: { ports: appPorts, presence: presenceService, history: historyService },
+  setup(nara, { ports: { device, isOnWebsite }, presence, history }) {
+    const { directory } = nara;
+    const nowMs = (): number => msOf(nara.clock.nowNs());
+    const records = new Map<string, CachedNara>();
+    const withdrawals = indexWithdrawals();
+    const changes = createListeners<string>(nara.log);
+    const withdrawalChanges = createListeners<WithdrawnNara>(nara.log);
+    let retainedKeys: ReadonlySet<string> = new Set();
+    let isVillageListed = false;
 
-    const idOf = ({ name, key }: Pick<Withdrawal, "name" | "key">): string =>
-      `withdrawal ${key ?? name}`;
+    const store = openCacheStore(nara, device, (stored) => {
+      for (const { name, key, ...rest } of stored.withdrawals) {
+        if (store.isChanged(withdrawalIdOf({ name, key }))) continue;
+        withdrawals.set(withdrawalIdOf({ name, key }), { name, key, ...rest });
+        withdrawalChanges.notify({ name, key });
+      }
+      for (const record of stored.naras) restore(record);
+      review();
+    });
 
-    const withdrawalOf: NaraCache["withdrawalOf"] = ({ name = "", key }) => {
-      const knownKey = key || nara.keyring.keyOf(name) || naras.get(name)?.publicKey;
-      const named = byName.get(name);
-      if (knownKey === undefined) return named?.reason;
-      return (byKey.get(knownKey) ?? (named?.key === undefined ? named : undefined))?.reason;
+    const setRecord = (name: string, record: CachedNara | undefined): void => {
+      if (record === undefined) records.delete(name);
+      else records.set(name, record);
+      store.put(`nara ${name}`, record);
+      changes.notify(name);
     };
 
-    const put = (id: string, withdrawal: Withdrawal | undefined): void => {
-      const before = withdrawals.get(id);
-      withdrawals.delete(id);
-      if (before?.key !== undefined) byKey.delete(before.key);
-      if (before && byName.get(before.name) === before) byName.delete(before.name);
-      if (withdrawal === undefined) return;
+    const restore = (record: CachedNara): void => {
+      records.set(record.name, record);
+      if (!isOnWebsite) directory.offerAppearance(record, "cache");
+      changes.notify(record.name);
+    };
+
+    const rankOf = (record: CachedNara): number => {
+      const neighbour = presence.neighbour(record.name);
+      if (retainedKeys.has(record.publicKey)) return 3;
+      if (neighbour !== undefined && isOnline(neighbour)) return 2;
+      return Number(
+        record.character !== undefined || (isRegular(record) && isRecent(record, nowMs())),
+      );
+    };
+
+    /** Evicts a record if the cache is full, and returns whether `added` fits (invariant 5). */
+    const makeRoomFor = (added: CachedNara): boolean => {
+      if (records.size < maxCachedNaras) return true;
+      const [lowest] = [...records.values()]
+        .map((record) => ({ record, rank: rankOf(record) }))
+        .filter(({ rank }) => rank < rankOf(added))
+        .sort((a, b) => a.rank - b.rank || a.record.lastSeenAtMs - b.record.lastSeenAtMs);
+      if (lowest !== undefined) setRecord(lowest.record.name, undefined);
+      return lowest !== undefined;
+    };
+
+    const isDeleted = (name: string, key: string): boolean =>
+      withdrawals.reasonFor(name, key) === "deleted";
+
+    /** Invariants 1, 2, 4 and 7. */
+    const isObsolete = ({ name, publicKey, character }: CachedNara): boolean => {
+      if (isDeleted(name, publicKey)) return true;
+      if (isOnWebsite) return false;
+      const neighbour = presence.neighbour(name);
+      if (neighbour !== undefined) return neighbour.status.publicKey !== publicKey;
+      return isVillageListed && character === undefined && !retainedKeys.has(publicKey);
+    };
+
+    /** Brings the record of a name up to date. */
+    const update = (name: string): void => {
+      if (!store.isLoaded()) return;
+      const [stored, neighbour] = [records.get(name), presence.neighbour(name)];
+      if (stored !== undefined && isObsolete(stored)) setRecord(name, undefined);
+      if (neighbour === undefined || isOnWebsite) return;
+      const [before, key] = [records.get(name), neighbour.status.publicKey];
+      if (isDeleted(name, key) || !(before || isOnline(neighbour) || retainedKeys.has(key))) return;
+      const after = recordOf(nara, neighbour, before);
+      if (before ? isOutdated(before, after) : makeRoomFor(after)) setRecord(name, after);
+    };
+
+    const review = (): void => {
+      for (const { name } of [...records.values(), ...presence.neighbours()]) update(name);
+    };
+
+    const changeWithdrawal = (id: string, withdrawal: Withdrawal | undefined): void => {
       withdrawals.set(id, withdrawal);
-      if (withdrawal.key !== undefined) byKey.set(withdrawal.key, withdrawal);
-      byName.set(withdrawal.name, withdrawal);
-    };
-
-    const change = (id: string, withdrawal: Withdrawal | undefined): void => {
-      put(id, withdrawal);
-      unsaved.set(id, withdrawal);
+      store.put(id, withdrawal);
     };
 
     const setWithdrawal: NaraCache["setWithdrawal"] = ({ name, key }, reason) => {
-      const id = idOf({ name, key });
-      const keyless = idOf({ name });
-      const replacesKeyless = id !== keyless && withdrawals.has(keyless);
-      if (isLoaded && withdrawals.get(id)?.reason === reason && !replacesKeyless) return;
-      if (replacesKeyless) change(keyless, undefined);
-      change(id, reason && { name, key, reason, atMs: msOf(nara.clock.nowNs()) });
-      for (const oldest of withdrawals.keys()) {
-        if (withdrawals.size <= maxWithdrawals) break;
-        change(oldest, undefined);
+      const [id, idOfName] = [withdrawalIdOf({ name, key }), withdrawalIdOf({ name })];
+      const learnsKey = id !== idOfName && withdrawals.byId.has(idOfName);
+      if (store.isLoaded() && withdrawals.byId.get(id)?.reason === reason && !learnsKey) return;
+      if (learnsKey) changeWithdrawal(idOfName, undefined);
+      changeWithdrawal(id, reason && { name, key, reason, atMs: nowMs() });
+      for (const oldest of withdrawals.byId.keys()) {
+        if (withdrawals.byId.size <= maxWithdrawals) break;
+        changeWithdrawal(oldest, undefined);
       }
-      void saving.run();
-      listeners.notify({ name, key });
+      // A key may have records under its earlier names.
+      for (const record of records.values()) if (record.publicKey === key) update(record.name);
+      update(name);
+      withdrawalChanges.notify({ name, key });
     };
 
-    const saving = createBackgroundTask(nara, async () => {
-      try {
-        if (!isLoaded && device !== undefined) {
-          const stored = await readCache(device, nara.me.publicKey);
-          for (const found of stored.withdrawals.sort((a, b) => a.atMs - b.atMs)) {
-            if (unsaved.has(idOf(found))) continue;
-            put(idOf(found), found);
-            listeners.notify({ name: found.name, key: found.key });
-          }
-        }
-        isLoaded = true;
-        const batch = [...unsaved];
-        if (batch.length > 0)
-          await device?.write(batch.map(([id, value]) => [prefix + id, JSON.stringify(value)]));
-        for (const [id, value] of batch) if (unsaved.get(id) === value) unsaved.delete(id);
-        return true;
-      } catch {
-        // The host reports the state of its storage.
-        return false;
-      }
+    presence.onNeighbourChange(({ after }) => update(after.name));
+    presence.onNeighbourForgotten(update);
+    history.onProgress(() => {
+      if (isVillageListed || history.lastRecovery() === null) return;
+      isVillageListed = nara.mesh.bootstrapPeers().length > 0;
+      if (isVillageListed) review();
     });
 
     return {
-      load: async () => void (isLoaded || (await saving.run())),
-      list: () => [...naras.values()].map(({ name, publicKey }) => ({ name, key: publicKey })),
-      withdrawalOf,
+      load: store.load,
+      records,
+      list: () => [...records.values()].map(({ name, publicKey }) => ({ name, key: publicKey })),
+      async adopt(adopted: readonly CachedNara[]) {
+        await store.load();
+        if (!store.isLoaded()) return false;
+        for (const record of adopted) {
+          if (records.has(record.name) || isObsolete(record) || !makeRoomFor(record)) continue;
+          store.put(`nara ${record.name}`, record);
+          restore(record);
+        }
+        return store.flush();
+      },
+      retain(keys: readonly string[]) {
+        if (keys.length === retainedKeys.size && keys.every((key) => retainedKeys.has(key))) return;
+        retainedKeys = new Set(keys);
+        review();
+      },
+      isVillageListed: () => isVillageListed,
+      onChange: changes.add,
+      withdrawalOf: ({ name = "", key }: Parameters<NaraCache["withdrawalOf"]>[0]) =>
+        withdrawals.reasonFor(name, key || directory.keyOf(name) || records.get(name)?.publicKey),
       setWithdrawal,
-      onWithdrawal: listeners.add,
-      start: () => void saving.run(),
-      stop: () => saving.settled().finally(saving.stop),
+      onWithdrawal: withdrawalChanges.add,
+      start: () => void store.load(),
+      stop: store.stop,
     };
   },
 });
+
+/** @param before a network without residents forgets, so it may know of an earlier first sighting */
+function recordOf(
+  { clock, directory, mesh, trust }: ServiceContext,
+  neighbour: Neighbour,
+  before: CachedNara | undefined,
+): CachedNara {
+  const { name, status, life } = neighbour;
+  const { publicKey, id, aura, personality, nickname } = status;
+  const residents = mesh.bootstrapPeers();
+  const character = trust.tierOf(name) === "bootstrap" ? findCharacter(residents, name) : undefined;
+  // The time of the last sighting also dates the nickname, so hearsay alone must not advance it.
+  const isDescribed = ["status", "server"].includes(directory.appearanceOf(name)?.source ?? "");
+  const seenAtMs = isOnline(neighbour)
+    ? msOf(clock.nowNs())
+    : isDescribed
+      ? life.lastSeenS * 1000
+      : 0;
+  return {
+    name,
+    publicKey,
+    id,
+    aura,
+    personality,
+    flair: status.flair.includes(browserBadge) ? browserBadge : "",
+    nickname,
+    character: residents.length > 0 ? character : before?.character,
+    firstSeenAtMs: before?.firstSeenAtMs || life.startTimeS * 1000,
+    lastSeenAtMs: Math.max(before?.lastSeenAtMs ?? 0, seenAtMs),
+  };
+}
+
+const isOutdated = (before: CachedNara, after: CachedNara): boolean =>
+  after.lastSeenAtMs - before.lastSeenAtMs >= sightingStepMs ||
+  JSON.stringify({ ...after, lastSeenAtMs: before.lastSeenAtMs }) !== JSON.stringify(before);

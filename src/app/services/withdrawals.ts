@@ -154,6 +154,7 @@ export const withdrawalsService = builtInService({
       if (cache.withdrawalOf(known) === "blocked") blocked.set(idOf(known), known);
       else blocked.delete(idOf(known));
     });
+    cache.onChange(check);
     keyring.onKeyPinned(check);
     presence.onNeighbourChange(({ before }) => before === undefined && check());
     nara.ledger.onAdd(({ event }) => noteMentions(event));

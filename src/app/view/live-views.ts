@@ -15,6 +15,13 @@ import { challenge } from "../services/rock-paper-scissors/rock-paper-scissors.t
 import type { MeView, NeighbourView } from "./view.ts";
 import type { NaraViewDelta } from "./view-parts.ts";
 
+/** Adds to the list of neighbours, and omits from it. */
+interface NeighbourCompletion {
+  /** The names that may be listed although they are no neighbours. */
+  names(): Iterable<string>;
+  complete(name: string, live: NeighbourView | undefined): NeighbourView | undefined;
+}
+
 export const liveViewsService = builtInService({
   name: "live-views",
   needs: { presence: presenceService, social: socialService },
@@ -24,6 +31,8 @@ export const liveViewsService = builtInService({
     const patchView: (createPatch: () => NaraViewDelta | undefined) => void = nara.patchView;
     let sentMe: string | undefined;
     let knownPeers = mesh.bootstrapPeers();
+
+    let completion: NeighbourCompletion = { names: () => [], complete: (_, live) => live };
 
     const meView = (): MeView => ({
       name: identity.name,
@@ -90,17 +99,22 @@ export const liveViewsService = builtInService({
         return { me };
       });
 
+    const listedAs = (name: string): NeighbourView | undefined => {
+      const neighbour = presence.neighbour(name);
+      return completion.complete(name, neighbour && neighbourView(neighbour));
+    };
+
+    const listNeighbours = (): NeighbourView[] => {
+      const names = [...presence.neighbours().map(({ name }) => name), ...completion.names()];
+      return [...new Set(names)].flatMap((name) => listedAs(name) ?? []);
+    };
+
     const sendNeighbour = (name: string): void =>
-      patchView(() => {
-        const neighbour = presence.neighbour(name);
-        return neighbour && { neighbours: new Map([[name, neighbourView(neighbour)]]) };
-      });
+      patchView(() => ({ neighbours: new Map([[name, listedAs(name) ?? null]]) }));
 
     presence.onOwnChange(sendMe);
     presence.onNeighbourChange(({ after }) => sendNeighbour(after.name));
-    presence.onNeighbourForgotten((name) =>
-      patchView(() => ({ neighbours: new Map([[name, null]]) })),
-    );
+    presence.onNeighbourForgotten(sendNeighbour);
     social.onUserTeased(sendNeighbour);
     keyring.onConflict(({ name }) => sendNeighbour(name));
     mesh.onChange(() => {
@@ -117,9 +131,13 @@ export const liveViewsService = builtInService({
     });
 
     return {
+      sendNeighbour,
+      completeNeighbours(next: NeighbourCompletion): void {
+        completion = next;
+      },
       views: {
         me: meView,
-        neighbours: () => presence.neighbours().map(neighbourView),
+        neighbours: listNeighbours,
         plaza: nara.plaza.state,
         drops: () => drops.all().filter(({ reason }) => isSuspicious(reason)),
       },

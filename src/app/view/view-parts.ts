@@ -109,3 +109,11 @@ export function mergeDeltas(deltas: readonly NaraViewDelta[]): NaraViewDelta {
 /** Returns whether the nara is connected to the plaza or the mesh. */
 export const isConnected = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>
   plaza.state === "open" || (mesh.address !== undefined && mesh.error === undefined);
+
+/**
+ * Returns whether the nara has lost the plaza and is also unreachable over the mesh, in which case
+ * it cannot know who is online. Returns false during the first connection attempt.
+ */
+export const isCutOff = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>
+  mesh.error !== undefined &&
+  (plaza.state === "connecting" ? plaza.attempt > 1 : plaza.state !== "open");

@@ -158,9 +158,17 @@ function setUpUpdates(page: PageContext): void {
   });
   void started.then(async () => {
     preserveDrafts(page);
+    void handOverCache(page);
     const dump = await collectLedger();
     if (dump !== undefined) await client.request("importEvents", [dump]);
   });
+}
+
+/** Moves the naras that an earlier release has cached in local storage to the worker's cache. */
+async function handOverCache({ client, pageStorage }: PageContext): Promise<void> {
+  const text = pageStorage.read("known-looks");
+  if (text !== undefined && (await client.request("importPageCache", [text])).ok)
+    pageStorage.write("known-looks", undefined);
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../app/view/view.ts";
-import type { NaraView } from "../../app/view/view-parts.ts";
+import { isCutOff, type NaraView } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { ShownText } from "../../locales/phrase.ts";
 import { errorText } from "../../nara/base/failure.ts";
@@ -14,13 +14,7 @@ import type { NaraClient, ShownResult } from "./nara-client.ts";
 
 type ShownRefusal = NaraClient["view"]["ownName"]["refusal"];
 
-/**
- * Returns whether the nara has lost the plaza and is also unreachable over the mesh, in which case
- * it cannot know who is online. Returns false during the first connection attempt.
- */
-export const isCutOff = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>
-  mesh.error !== undefined &&
-  (plaza.state === "connecting" ? plaza.attempt > 1 : plaza.state !== "open");
+export { isCutOff };
 
 /** Returns whether the nara is waiting for its turn, with either of its connections. */
 export const isServerBusy = ({ plaza, sync }: Pick<NaraView, "plaza" | "sync">): boolean =>

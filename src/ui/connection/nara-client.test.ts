@@ -8,9 +8,7 @@ import type { BallotError } from "../../nara/services/checkpoints/checkpoints-vi
 import { asShownName } from "../../shared/display-name.ts";
 import { buildId, type CommandErrors, type ToHost, type ToPage } from "../../worker/protocol.ts";
 import type { StoredSoulError } from "../../worker/storage/soul-store.ts";
-import { createAppearanceCache } from "../naras/appearance-cache.ts";
 import { runningState } from "../testing/fake-host.ts";
-import { createInMemoryPageStorage } from "../testing/in-memory-page-storage.ts";
 import { sampleNeighbour, sampleSettings, sampleView } from "../testing/sample-view.ts";
 import {
   applyMessage,
@@ -83,26 +81,6 @@ test("a page sends one hello, and exposes the state that the host sends", () => 
   expect(client.view.neighbours).toHaveLength(3);
   host.say({ type: "delta", epoch: "a", seq: 1, delta: { gesturesReadUntilMs: 7 } });
   expect(client.view.gesturesReadUntilMs).toBe(7);
-});
-
-test("a stranger without a known appearance is listed once it has been seen online", () => {
-  const host = createQuietHost();
-  const withCached = createAppearanceCache(createInMemoryPageStorage());
-  const client = createNaraClient(
-    host,
-    { client: clientTexts, errors },
-    asShownName,
-    ({ neighbours }) => withCached(neighbours, "browser", now),
-  );
-  host.say(alive("a"));
-  const personality = { agreeableness: 0, sociability: 0, chill: 0 };
-  const stranger = { ...sampleNeighbour(8, now), personality };
-  const counts = (["OFFLINE", "ONLINE", "OFFLINE"] as const).map((online, at) => {
-    const delta = { neighbours: byName({ ...stranger, online }) };
-    host.say({ type: "delta", epoch: "a", seq: at + 1, delta });
-    return client.view.neighbours.length;
-  });
-  expect(counts).toEqual([3, 4, 4]);
 });
 
 test("changed neighbours keep their positions, new ones are appended, and removed ones disappear", () => {

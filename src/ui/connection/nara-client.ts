@@ -144,12 +144,11 @@ type HostStatus =
   | Exclude<HostState, { status: "running" }>
   | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
 
-const neighbourInputs = ["neighbours", "friends", "plaza", "mesh"] as const;
+const neighbourInputs = ["neighbours", "friends"] as const;
 
 /**
  * @param shownName names the naras in error messages
- * @param neighboursIn returns the neighbours to show, whenever they, the friends or a connection
- *   change
+ * @param neighboursIn returns the neighbours to show, whenever they or the friends change
  */
 export const createNaraClient = (
   connection: NaraConnection,

@@ -19,12 +19,10 @@ import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogu
 import type { Language } from "../../locales/languages.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { NameResolver } from "../../shared/display-name.ts";
-import type { HostedView } from "../../worker/protocol.ts";
 import { listen } from "../base/scoped.ts";
 import { afterNextFrame, createStartQueue, type StartQueue } from "../base/start-queue.ts";
 import { createInstaller, type Installer } from "../browser/installer.ts";
 import { createPageStorage, type PageStorage } from "../browser/page-storage.ts";
-import { isCutOff } from "../connection/connection-status.ts";
 import {
   createNaraClient,
   type NaraClient,
@@ -32,24 +30,16 @@ import {
 } from "../connection/nara-client.ts";
 import type { Absence } from "../connection/page-visibility.ts";
 import { type ProxyProblem, trackProxyProblem } from "../connection/proxy-problem.ts";
-import {
-  createAppearanceCache,
-  type RememberedNara,
-  rememberedNaras,
-  type SleeperSource,
-} from "../naras/appearance-cache.ts";
 import { createCreatures, createLandscapeMotion } from "../naras/creatures.ts";
 import { type LastAppearance, readLastAppearance } from "../naras/last-appearance.ts";
 import { createNames, type KnownNara, listKnownNaras } from "../naras/names.ts";
-import { withFriends, withoutHiddenStrangers } from "../naras/neighbour-list.ts";
+import { withFriends } from "../naras/neighbour-list.ts";
 import { createRecentLines, loadResidentLines, type RecentLines } from "../naras/spoken-lines.ts";
 import type { DisplayContext } from "./display-context.ts";
 
 /** What {@link usePage} gives a component. */
 export interface PageContext extends DisplayContext {
   readonly client: NaraClient;
-  /** The naras that earlier visits have cached. */
-  readonly rememberedNaras: readonly RememberedNara[];
   /** Translates the text of a resident's postcard in the album. Reactive. */
   translateNews(message: string): string;
   /**
@@ -173,23 +163,24 @@ export const createPageContext = (
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
   const deviceNow = createClock(window);
-  const remembered = rememberedNaras(pageStorage);
-  const withCachedAppearance = createAppearanceCache(pageStorage);
   // A website village shows no nicknames.
   const shownName: NameResolver = (name) => {
     const status = client.host();
     const isVisiting = status.status === "running" && status.village;
     return (isVisiting ? names.withoutNicknames() : names).shownName(name);
   };
-  const client: NaraClient = createNaraClient(host, catalogue, shownName, (view) => {
-    const { neighbours, friends } = view;
-    if (friends === undefined) return neighbours;
-    const known = withFriends(neighbours, friends);
-    const all = withCachedAppearance(known, findSleeperSource(view), client.nowMs());
-    return withoutHiddenStrangers(all, known, friends);
-  });
+  const client: NaraClient = createNaraClient(
+    host,
+    catalogue,
+    shownName,
+    ({ neighbours, friends }) =>
+      friends === undefined ? neighbours : withFriends(neighbours, friends),
+  );
   const [distantResident, introduceResident] = createSignal<DistantResident>();
-  const absent = createMemo(() => [distantResident() ?? [], remembered].flat());
+  const isRunning = createMemo((before) => before || client.host().status === "running");
+  // A website's guest has no such part.
+  const knownResidents = () => (isRunning() && client.view.knownResidents) || [];
+  const absent = createMemo(() => [distantResident() ?? [], knownResidents()].flat());
   const names = createNames(
     createMemo<readonly KnownNara[]>(
       (before) =>
@@ -197,7 +188,6 @@ export const createPageContext = (
       lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
     ),
   );
-  const isRunning = createMemo((before) => before || client.host().status === "running");
   const appearances = createMemo(() => {
     const present = isRunning() ? [...client.view.neighbours, client.view.me] : [];
     return new Map([...absent(), ...present].map((nara) => [nara.name, nara]));
@@ -206,12 +196,11 @@ export const createPageContext = (
     client,
     catalogue,
     names,
-    remembered.some(({ character }) => character !== undefined),
+    () => knownResidents().length > 0,
   );
   return {
     client,
     names,
-    rememberedNaras: remembered,
     catalogue: { ...catalogue, jokes },
     translateNews,
     introduceResident,
@@ -249,12 +238,6 @@ function trackSignIn(client: NaraClient): Signal<CompletedSignIn | undefined> {
     if (restored !== open.restored) setSignIn({ ...open, restored });
   });
   return [signIn, setSignIn];
-}
-
-/** The residents have listed the village's naras by the time that the nara has its history. */
-function findSleeperSource(view: HostedView): SleeperSource {
-  if (view.me.bootstrapPeerCount > 0 && view.mesh.lastRecovery !== null) return "residents";
-  return isCutOff(view) ? "offline" : "browser";
 }
 
 export const usePage = (): PageContext => {

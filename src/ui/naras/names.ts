@@ -150,11 +150,11 @@ const delegateTo = (current: () => NaraNames): NaraNames => ({
 /**
  * Lists the naras that a page knows.
  *
- * @param absent users and residents that are known from elsewhere, such as an earlier visit. Used
+ * @param absent residents that are known from elsewhere, such as an earlier visit. Used
  *   only for names that are not among the neighbours
  */
 export const listKnownNaras = (
-  { me, neighbours, friends, preferences }: NaraView,
+  { me, neighbours, preferences }: NaraView,
   absent: readonly NamedNara[],
 ): readonly KnownNara[] => [
   { name: me.name, nickname: preferences.nickname, kind: "me" },
@@ -170,7 +170,7 @@ export const listKnownNaras = (
     .map(
       ({ name, nickname, character }): KnownNara => ({
         name,
-        nickname: friends.hidesStrangers ? undefined : nickname,
+        nickname,
         character,
         kind: character ? "resident" : "person",
       }),

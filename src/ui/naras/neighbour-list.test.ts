@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sampleNeighbour } from "../testing/sample-view.ts";
-import { sortNeighbours, withoutHiddenStrangers } from "./neighbour-list.ts";
+import { sortNeighbours } from "./neighbour-list.ts";
 
 test("online neighbours come first, and then the others, most recently seen first", () => {
   const now = 1e12;
@@ -21,21 +21,4 @@ test("a newspaper does not change the order of neighbours", () => {
   expect(sortNeighbours(after).map(({ name }) => name)).toEqual(
     sortNeighbours(before).map(({ name }) => name),
   );
-});
-
-test("the cache restores neither a blocked nara's nickname nor a stranger whom the server hides", () => {
-  const person = (at: number) => ({
-    ...sampleNeighbour(at, 1e12),
-    publicKey: `${at}`,
-    nickname: "Ben",
-  });
-  const [known, cached] = [person(0), person(1)];
-  const show = (hidesStrangers: boolean, blocked: readonly (typeof known)[]) =>
-    withoutHiddenStrangers([known, cached], [known], {
-      all: [],
-      blocked: blocked.map(({ name, publicKey }) => ({ name, key: publicKey, card: undefined })),
-      hidesStrangers,
-    }).map(({ nickname }) => nickname);
-  expect(show(false, [cached])).toEqual(["Ben", ""]);
-  expect(show(true, [])).toEqual([""]);
 });

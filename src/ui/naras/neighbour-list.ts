@@ -1,16 +1,10 @@
 /**
- * Prepares the list of neighbours for display.
- *
- * Invariants:
- *
- * - Friends are always listed, even if the user's nara has forgotten them or they live in another
- *   village.
- * - The nicknames of blocked naras are hidden. If the server sets `hidesStrangers`, so are the
- *   nicknames of all naras that are not friends.
- * - A resident with a character (a persona that the server assigns) always keeps its nickname.
+ * Prepares the list of neighbours for display. Friends are always listed, even if the user's nara has
+ * forgotten them or they live in another village.
  */
+
+import { absentNeighbour, isPersonalityKnown } from "../../app/view/absent-neighbour.ts";
 import type { FriendsView, FriendView, NeighbourView } from "../../app/view/view.ts";
-import { absentNeighbour, isPersonalityKnown } from "./appearance-cache.ts";
 import { browserBadge } from "./names.ts";
 
 /**
@@ -22,7 +16,9 @@ import { browserBadge } from "./names.ts";
 export function asNeighbour(friend: FriendView, named?: NeighbourView): NeighbourView {
   const { key: publicKey, name, id, aura, personality, nickname, elsewhere } = friend;
   const known = named?.publicKey === publicKey && elsewhere === null ? named : undefined;
-  if (known !== undefined && isPersonalityKnown(known)) return known;
+  // A card gives a neighbour its face, but has no flair.
+  if (known !== undefined && isPersonalityKnown(known) && (known.flair || known.version))
+    return known.nickname === nickname ? known : { ...known, nickname };
   const appearance = { id, aura: { ...aura }, personality: { ...personality }, nickname };
   const awake = elsewhere === "awake" && { online: "ONLINE" as const };
   return {
@@ -60,28 +56,6 @@ export function withFriends(
   return [...byName.values()].map((nara) =>
     isShared(nara.name) ? { ...nara, nickname: "" } : nara,
   );
-}
-
-/**
- * Clears the nicknames of blocked naras and hidden strangers. The host already omits the nicknames
- * of hidden strangers, and those with a custom name altogether, but the appearance cache may have
- * restored either.
- *
- * @param uncached the neighbours without what the cache has added
- */
-export function withoutHiddenStrangers(
-  neighbours: readonly NeighbourView[],
-  uncached: readonly NeighbourView[],
-  { all, blocked, hidesStrangers }: Pick<FriendsView, "all" | "blocked" | "hidesStrangers">,
-): readonly NeighbourView[] {
-  const allowed = hidesStrangers ? new Set(uncached.map(({ name }) => name)) : undefined;
-  return neighbours.flatMap((nara) => {
-    if (nara.character !== undefined) return nara;
-    if (allowed?.has(nara.name) === false) return [];
-    const hasKey = ({ key }: { readonly key: string }): boolean => key === nara.publicKey;
-    const isHidden = blocked.some(hasKey) || (hidesStrangers && !all.some(hasKey));
-    return isHidden && nara.nickname !== "" ? { ...nara, nickname: "" } : nara;
-  });
 }
 
 /**

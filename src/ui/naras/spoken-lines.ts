@@ -39,7 +39,7 @@ export function loadResidentLines(
   client: Pick<NaraClient, "host" | "view" | "translatePostcards">,
   { language, jokes }: Catalogue,
   { shownName }: Pick<NaraNames, "shownName">,
-  knowsCharacters: boolean,
+  knowsCharacters: () => boolean,
 ) {
   const [lines, setLines] = createSignal<LinesWithOriginal>();
   const areNeeded = createMemo((wereNeeded) => {
@@ -47,7 +47,7 @@ export function loadResidentLines(
     // `host.village` is set while the nara visits a village that a third-party website embeds. Such
     // a village has no characters.
     const isAtHome = host.status === "running" && !host.village;
-    return wereNeeded || (isAtHome && (knowsCharacters || client.view.neighbours.length > 0));
+    return wereNeeded || (isAtHome && (knowsCharacters() || client.view.neighbours.length > 0));
   }, false);
   createEffect(() => {
     if (!areNeeded()) return;

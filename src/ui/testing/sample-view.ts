@@ -250,6 +250,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
   const postcards = samplePostcards(neighbours, mine, nowMs);
   return {
     ...structuredClone(firstView),
+    knownResidents: [],
     me: {
       ...sampleAppearance(mine),
       gemstone: "🔮",

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
+import { cachePrefixOf } from "../../app/services/cached-naras.ts";
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
@@ -127,4 +128,13 @@ test("if the connection dies during a game, the error blames the connection and 
   host.naras.first().loseConnectionAfter(1);
   const result = await runCommand(host, page, "play", ["nobody", "rock"]);
   expect(result).toEqual(err({ code: "not-connected" }));
+});
+
+test("replacing a nara deletes what it has cached about others", async () => {
+  const host = createTestHost();
+  const page = await openPage(host);
+  const key = `${cachePrefixOf(host.naras.naraFactory.publicKeyOf(host.naras.first().identity))}nara ben`;
+  host.values.stored.set(key, "{}");
+  await unwrap(runCommand(host, page, "importSoul", [{ soul, name }]));
+  expect(host.values.stored.has(key)).toBe(false);
 });

@@ -6,7 +6,11 @@
 import { unwrapSoul } from "../../app/base/ciphers.ts";
 import { inviterIn } from "../../app/services/friends/invitation.ts";
 import type { NaraFactory } from "../hosted-nara/hosted-nara.ts";
-import { clearExceptReplaced, markNameEstablished } from "../storage/stored-user-data.ts";
+import {
+  clearExceptReplaced,
+  deleteCache,
+  markNameEstablished,
+} from "../storage/stored-user-data.ts";
 import { type CommandDeps, createHostCommands } from "./commands.ts";
 import { createDispatcher } from "./dispatcher.ts";
 import type { NaraRunner } from "./nara-runner.ts";
@@ -23,5 +27,6 @@ export const createHostRuntime = (naraFactory: NaraFactory): HostRuntime => ({
   inviterIn,
   markNameEstablished,
   clearExceptReplaced,
+  deleteCache,
   unwrapSoul,
 });

@@ -105,7 +105,10 @@ export async function changeIdentity(
   if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
     void context.cookie.remove();
   context.replacedName = replaced?.name ?? context.replacedName;
-  const { naraFactory, markNameEstablished } = await context.loadRuntime();
+  const { naraFactory, deleteCache, markNameEstablished } = await context.loadRuntime();
+  // A nara that takes its next name keeps its key, and still needs its cache.
+  if (replaced !== undefined && naraFactory.publicKeyOf(replaced) !== naraFactory.publicKeyOf(next))
+    await deleteCache({ ...context, naraFactory }, replaced);
   if (!next.isNewborn) await markNameEstablished({ ...context, naraFactory }, next);
   return run(context, { identity: next, lock });
 }

@@ -75,6 +75,7 @@ export interface RunnerRuntime {
   readonly naraFactory: NaraFactory;
   inviterIn(invitation: string | undefined): string | undefined;
   markNameEstablished(deps: StoredUserDataDeps, identity: Identity): Promise<unknown>;
+  deleteCache(deps: StoredUserDataDeps, identity: Identity): Promise<unknown>;
   readonly clearExceptReplaced: typeof clearExceptReplaced;
 }
 

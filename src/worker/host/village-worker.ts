@@ -17,6 +17,8 @@ const createRuntime = async (factoryDeps: NaraFactoryDeps): Promise<HostRuntime>
   // Nobody invites a guest, and no server registers its name.
   inviterIn: () => undefined,
   markNameEstablished: async () => ok(undefined),
+  // A guest stores nothing about others.
+  deleteCache: async () => ok(undefined),
   // A guest that is replaced is not archived.
   clearExceptReplaced: ({ storage }) => storage.clear(),
 });

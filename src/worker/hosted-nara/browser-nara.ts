@@ -21,7 +21,9 @@ import { ownNameService } from "../../app/device/own-name.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
 import { gateService } from "../../app/services/gate.ts";
+import { naraCacheService } from "../../app/services/nara-cache.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
+import { sleepersService } from "../../app/view/sleepers.ts";
 import { watchTrace } from "../../app/view/trace-view.ts";
 import { residentNews } from "../../locales/en/resident-news.ts";
 import type { Log } from "../../nara/base/ports.ts";
@@ -83,12 +85,14 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         unreadable: keepUnreadableValues(values).catch(() => []),
         hpke: lazyHpke,
         strangerPolicy: policy,
+        isOnWebsite,
         // In a website village, reveal nothing about the device to other guests.
         host: isOnWebsite ? unknownHost : machine,
         ports: { ...shared, crypto, mesh: connection.mesh, plaza },
         server: connection.server,
         services: [
           visits,
+          sleepersService,
           ownNameService(connection.mesh, replaceName),
           outboxService(serviceValues, canReachPeers),
           eventFilesService(shared.clock, isOnWebsite),
@@ -137,7 +141,14 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       return {
         ...nara,
         commands: nara.runtime.commands,
-        userData: nara.runtime.apiOf(userDataService),
+        userData: {
+          // The first view also needs the cache, which says who was deleted or blocked.
+          load: () =>
+            nara.runtime
+              .apiOf(naraCacheService)
+              .load()
+              .then(nara.runtime.apiOf(userDataService).load),
+        },
         gate: nara.runtime.apiOf(gateService),
         watchTrace: (listener) => watchTrace(nara, shared.clock, listener),
         setPublicWebApi,

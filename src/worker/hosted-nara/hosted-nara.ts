@@ -15,6 +15,7 @@ import type { outboxService } from "../../app/device/postcard-outbox.ts";
 import type { visitsService } from "../../app/device/visits.ts";
 import type { NaraGate } from "../../app/services/gate.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
+import type { sleepersService } from "../../app/view/sleepers.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { BaseView, NaraView } from "../../app/view/view-parts.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
@@ -27,13 +28,15 @@ import { resolveMemoryProfile, type SettingName, type Settings } from "../storag
 import type { websiteVillageService } from "./website-village.ts";
 
 /** The services that exist only in a browser, because they use its files, database or origin. */
-type DeviceService = ReturnType<
-  | typeof eventFilesService
-  | typeof outboxService
-  | typeof ownNameService
-  | typeof visitsService
-  | typeof websiteVillageService
->;
+type DeviceService =
+  | typeof sleepersService
+  | ReturnType<
+      | typeof eventFilesService
+      | typeof outboxService
+      | typeof ownNameService
+      | typeof visitsService
+      | typeof websiteVillageService
+    >;
 export type DeviceCommands = CommandsOf<DeviceService>;
 /** The state that pages see of a nara in a browser. */
 export type PageView = NaraView & ViewsOf<DeviceService>;

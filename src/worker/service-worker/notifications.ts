@@ -7,9 +7,13 @@
  */
 import * as v from "valibot";
 import { createSystemClock } from "../../adapters/clock.ts";
-import { createIndexedDbStore, type Database } from "../../adapters/database.ts";
-import { isBlocked, listFriends } from "../../app/services/friends/contacts.ts";
+import { asDeviceEntries, createIndexedDbStore, type Database } from "../../adapters/database.ts";
+import type { DeviceStore } from "../../app/base/app-ports.ts";
+import { defaultStrangerPolicy, standingOf, visibilityOf } from "../../app/gate/standing.ts";
+import { indexWithdrawals, readCache } from "../../app/services/cached-naras.ts";
+import { blockedNaras, findFriend, listFriends } from "../../app/services/friends/contacts.ts";
 import { indexConversations, listGames } from "../../app/services/friends/conversations.ts";
+import { currentCard } from "../../app/services/friends/current-card.ts";
 import type { NaraCard } from "../../app/services/friends/mail.ts";
 import { createUserData } from "../../app/user-data/user-data.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
@@ -35,34 +39,32 @@ const payloadSchema = v.object({
 /** The database only supplies nicknames and counts, so a notification does not wait long for it. */
 const readTimeoutMs = 3000;
 
-export function showNotifications(worker: ServiceWorkerGlobalScope): void {
+export function showNotifications(
+  worker: ServiceWorkerGlobalScope,
+  database: Pick<Database, "list"> = createIndexedDbStore(mainWorkerName),
+): void {
   const { clients, registration } = worker;
-  const database = createIndexedDbStore(mainWorkerName);
 
   const openPages = async (): Promise<readonly WindowClient[]> =>
     (await clients.matchAll({ type: "window" })).filter((page) => page.frameType === "top-level");
 
   const show = async (text: string | undefined): Promise<void> => {
     const payload = parseJsonAs(payloadSchema, text);
-    const friends = payload ? await readFriendsInTime(database, payload.toKey) : [];
-    const isFromBlocked = friends.some(
-      ({ key, isBlocked }) => isBlocked && key === payload?.from.key,
-    );
-    const unblocked = friends.filter(({ isBlocked }) => !isBlocked);
+    const { friends, mayName } = await readContactsInTime(database, payload?.toKey);
     const lang = firstLanguageIn(textsIn, [payload?.language ?? "", worker.navigator.language]);
     const { titles, bodies, general } = textsIn[lang];
     const icon = "install/icon-192.png";
-    if (payload === undefined || isFromBlocked)
+    if (payload === undefined || !mayName(payload.from))
       return registration.showNotification(general, { lang, icon });
     const { notice, from } = payload;
-    await registration.showNotification(titles[notice](nameOf(from, unblocked)), {
+    await registration.showNotification(titles[notice](nameOf(from, friends.filter(mayName))), {
       body: bodies[notice],
       lang,
       icon,
       data: payload,
     });
     // WebKit may count a push whose handler fails as one that has shown nothing.
-    if (notice !== "accepted") await updateBadge(unblocked).catch(() => {});
+    if (notice !== "accepted") await updateBadge(friends).catch(() => {});
   };
 
   /**
@@ -70,7 +72,7 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
    * notification but has not been downloaded yet. Mail is assumed to be downloaded if any of its
    * type from its sender is waiting.
    */
-  const updateBadge = async (friends: StoredFriends): Promise<void> => {
+  const updateBadge = async (friends: Contacts["friends"]): Promise<void> => {
     const unfetched = (await registration.getNotifications())
       .map(({ data }): PushPayload | null => data)
       .filter(
@@ -100,49 +102,68 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
   });
 }
 
-type StoredFriends = Awaited<ReturnType<typeof readFriends>>;
+type Sender = PushPayload["from"];
 
-/** Returns an empty list if the database fails or is slow. */
-async function readFriendsInTime(database: Database, publicKey: string): Promise<StoredFriends> {
-  let friends: StoredFriends = [];
-  const reading = readFriends(database, publicKey).then((read) => {
-    friends = read;
-  });
-  await waitAtMost(createSystemClock(), readTimeoutMs, reading);
-  return friends;
+interface Contacts {
+  /** The friends who are not blocked, each with its numbers of unread letters and open challenges. */
+  readonly friends: readonly (NaraCard & { readonly waiting: Record<"letter" | "move", number> })[];
+  mayName(nara: Sender): boolean;
 }
 
-/**
- * Returns the friends, each with its numbers of unread letters and open challenges. Returns an empty
- * list if the database cannot be read.
- */
-async function readFriends(database: Database, publicKey: string) {
-  const userData = createUserData({
-    publicKey,
-    device: {
-      list: async (prefix) =>
-        (await database.list(prefix)).map(([key, value]) => [key, String(value)] as const),
-      write: () => Promise.reject(new Error("the service worker only reads user data")),
-    },
-    clock: createSystemClock(),
-    warn() {},
-  });
+/** Knows nobody if the database fails or is slow. The server pushes nothing from blocked naras. */
+async function readContactsInTime(
+  database: Pick<Database, "list">,
+  publicKey: string | undefined,
+): Promise<Contacts> {
+  let contacts: Contacts = { friends: [], mayName: () => true };
+  if (publicKey === undefined) return contacts;
+  const device: DeviceStore = {
+    list: async (prefix) => asDeviceEntries(await database.list(prefix)),
+    write: () => Promise.reject(new Error("the service worker only reads")),
+  };
+  const reading = readContacts(device, publicKey).then(
+    (read) => (contacts = read),
+    () => {},
+  );
+  await waitAtMost(createSystemClock(), readTimeoutMs, reading);
+  return contacts;
+}
+
+/** @throws if the database cannot be read */
+async function readContacts(device: DeviceStore, publicKey: string): Promise<Contacts> {
+  const userData = createUserData({ publicKey, device, clock: createSystemClock(), warn() {} });
   const conversations = indexConversations(userData);
-  if (!(await userData.load()).ok) return [];
-  return listFriends(userData).map(({ card }) => {
-    const conversation = conversations.with(card.key);
-    const letters = [...conversation.unread].filter(({ content }) => content.type === "letter");
-    const isMyTurn = listGames(conversation).some(({ game }) => game.state === "my turn");
-    const waiting = { letter: letters.length, move: Number(isMyTurn) };
-    return { ...card, isBlocked: isBlocked(userData, card.key), waiting };
-  });
+  const [loaded, cache] = await Promise.all([userData.load(), readCache(device, publicKey)]);
+  if (!loaded.ok) throw new Error("the user data cannot be read");
+  const withdrawals = indexWithdrawals(cache.withdrawals);
+  const records = new Map(cache.naras.map((record) => [record.name, record]));
+  const blocked = userData.entries(blockedNaras);
+  const standing = ({ name, key = records.get(name)?.publicKey }: Sender) =>
+    standingOf({
+      isBlockedByUser: blocked.some((entry) => (key ? entry[0] === key : entry[1] === name)),
+      withdrawal: withdrawals.reasonFor(name, key),
+      isFriend: key !== undefined && findFriend(userData, key) !== undefined,
+    });
+  const friends = listFriends(userData)
+    .filter(({ card }) => standing(card) !== "blocked")
+    .map(({ card }) => {
+      const conversation = conversations.with(card.key);
+      const letters = [...conversation.unread].filter(({ content }) => content.type === "letter");
+      const isMyTurn = listGames(conversation).some(({ game }) => game.state === "my turn");
+      const waiting = { letter: letters.length, move: Number(isMyTurn) };
+      return { ...currentCard(card, conversations, records.get(card.name)), waiting };
+    });
+  // A sender is a friend, or is becoming one, so the server's policy for strangers does not matter.
+  const mayName = (nara: Sender) =>
+    visibilityOf(standing(nara), defaultStrangerPolicy).place === "yes";
+  return { friends, mayName };
 }
 
 /**
  * Returns the sender's display name. Only friends are shown by nickname or short name, because a
  * stranger could choose either to impersonate a friend.
  */
-function nameOf({ key, name }: PushPayload["from"], friends: readonly NaraCard[]): ShownName {
+function nameOf({ key, name }: Sender, friends: readonly NaraCard[]): ShownName {
   const friend = friends.find((card) => card.key === key);
   return friend ? displayName(friend, indexNames(friends)) : displayName({ name }, "everybody");
 }

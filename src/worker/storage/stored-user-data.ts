@@ -1,6 +1,8 @@
 /** Copies, summarises, exports and deletes stored user data without a running nara. */
 
+import type { DeviceStore } from "../../app/base/app-ports.ts";
 import { exportSnapshot } from "../../app/services/backup.ts";
+import { cachePrefixOf } from "../../app/services/cached-naras.ts";
 import { dreams } from "../../app/services/dreams/dreams.ts";
 import { meetings, openedPresents } from "../../app/services/dreams/presents.ts";
 import { markEstablished } from "../../app/services/established-name.ts";
@@ -79,16 +81,24 @@ export const exportUserData = async (
 ): Promise<Result<string, StorageError>> =>
   exportSnapshot(openUserData(deps, identity), deps.naraFactory.publicKeyOf(identity));
 
-export async function deleteUserData(
-  { storage, naraFactory }: StoredUserDataDeps,
-  identity: Identity,
-): Promise<Result<void, Failure<"remove-failed">>> {
-  const prefix = devicePrefixOf(naraFactory.publicKeyOf(identity));
-  return storage
+export const deleteUserData = ({ storage, naraFactory }: StoredUserDataDeps, identity: Identity) =>
+  deletePrefix(storage, devicePrefixOf(naraFactory.publicKeyOf(identity)));
+
+/**
+ * Deletes what a replaced nara has cached about others, because nothing would update it. If that
+ * fails, the cache stays until the user signs out.
+ */
+export const deleteCache = ({ storage, naraFactory }: StoredUserDataDeps, identity: Identity) =>
+  deletePrefix(storage, cachePrefixOf(naraFactory.publicKeyOf(identity)));
+
+const deletePrefix = (
+  storage: DeviceStore,
+  prefix: string,
+): Promise<Result<void, Failure<"remove-failed">>> =>
+  storage
     .list(prefix)
     .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
     .then(ok, () => err({ code: "remove-failed" }));
-}
 
 /** Deletes all that the device stores, except the naras that were replaced. Resolves with success. */
 export async function clearExceptReplaced(

@@ -3,16 +3,13 @@
  * sending one (docs/explanation/browser.md).
  */
 import { expect, test } from "vitest";
+import { isPersonalityKnown } from "../../../src/app/view/absent-neighbour.ts";
+import { sleepersService } from "../../../src/app/view/sleepers.ts";
 import { utf8 } from "../../../src/nara/codec/utf8.ts";
 import { chauTopic, mayBeLastWill } from "../../../src/nara/events/presence.ts";
 import { decodeSyncEvent, mentionsOf, oldestFirst } from "../../../src/nara/events/sync-event.ts";
 import { presenceService } from "../../../src/nara/services/presence/presence.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
-import {
-  createAppearanceCache,
-  isPersonalityKnown,
-} from "../../../src/ui/naras/appearance-cache.ts";
-import { createInMemoryPageStorage } from "../../../src/ui/testing/in-memory-page-storage.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
 import { onlineStates } from "../../support/network.ts";
 
@@ -87,11 +84,9 @@ test.for([
   "a neighbour that is killed before its first newspaper is listed as $online, even after a reload",
   async ({ hasLastWill, online }) => {
     const { clock, broker, join } = createAppNetwork({ crypto: createSimulatedCrypto() });
-    const bob = join("bob");
+    const bob = join("bob", { services: [sleepersService] });
     await clock.pass({ minutes: 1 });
-    const browser = createInMemoryPageStorage();
-    const listedOnNewPage = () =>
-      createAppearanceCache(browser)(bob.view().neighbours, "browser", 0);
+    const listedOnNewPage = () => bob.view().neighbours;
     const lastWills: (string | undefined)[] = [];
     const alice = join("alice", { setLastWill: (event) => void lastWills.push(event) });
     while (bob.view().neighbours.length === 0) await clock.pass({ ms: 100 });

@@ -395,3 +395,17 @@ test("the rejection of an async watcher is printed with its stack instead of cra
   await eventually(() => expect(printed()).toContain("nara: A listener failed: boom"));
   expect(printed()).toMatch(/at .*library\.test\.ts/);
 });
+
+test("a program lists a sleeper that it has never met with its face and nickname", async () => {
+  const [sleeper, witness] = [await naraForTest({ nickname: "Dozy" }), await naraForTest()];
+  await Promise.all([sleeper.start(), witness.start()]);
+  const sleeperFor = (nara: Nara) =>
+    nara.view().neighbours.find(({ name }) => name === sleeper.name);
+  await eventually(() => expect(sleeperFor(witness)?.nickname).toBe("Dozy"));
+  const { personality } = sleeper.view().me;
+  await sleeper.stop();
+  const program = await naraForTest();
+  await program.start();
+  await unwrap(program.waitForHistory());
+  expect(sleeperFor(program)).toMatchObject({ nickname: "Dozy", personality, online: "OFFLINE" });
+});

@@ -2,6 +2,7 @@
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
+import type { CachedNara } from "../cached-naras.ts";
 import type { NaraGate } from "../gate.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import {
@@ -30,6 +31,7 @@ import {
   type MailState,
   noScore,
 } from "./conversations.ts";
+import { currentCard } from "./current-card.ts";
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 import type { Mailbox, MailboxState } from "./mailbox.ts";
@@ -177,6 +179,7 @@ interface FriendsViewDeps {
   readonly remoteFriends: RemoteFriends;
   readonly mailbox: Mailbox;
   readonly gate: NaraGate;
+  readonly cachedNaras: ReadonlyMap<string, CachedNara>;
   myCard(): NaraCard;
 }
 
@@ -269,7 +272,7 @@ function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): 
   const isRejected = isRefused(lastSentState) && (lastSent?.atMs ?? 0) >= (lastReceived?.atMs ?? 0);
   const standing = isRejected ? "rejected" : secret === undefined ? "friend" : "invited";
   return {
-    ...card,
+    ...currentCard(card, conversations, deps.cachedNaras.get(card.name)),
     aura: remote?.aura ?? card.aura,
     sinceMs,
     elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",

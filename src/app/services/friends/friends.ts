@@ -35,6 +35,7 @@ import {
   friendships,
   indexContacts,
   isBlocked,
+  listFriends,
   maxBlocked,
   profiles,
   readPats,
@@ -50,6 +51,7 @@ import {
   sequenceFloors,
   unsentMark,
 } from "./conversations.ts";
+import { isCardLater } from "./current-card.ts";
 import { followDeletedFriends } from "./deleted-friends.ts";
 import { conversationView, friendsView, toMessageView } from "./friends-view.ts";
 import { letterLimit } from "./letter-limit.ts";
@@ -78,7 +80,7 @@ export const friendsService = builtInService({
   },
   messages: [directMail],
   setup(context, needs) {
-    const { feed, gate, presence, sync, userData } = needs;
+    const { cache, feed, gate, presence, sync, userData } = needs;
     const { nara, myCard, conversations, mailbox, outbox } = createMailSender(context, needs);
     const { me, server } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
@@ -99,12 +101,38 @@ export const friendsService = builtInService({
       void mailReceiver.receiveDirect(payload.sealed);
       return {};
     });
-    const view = () => friendsView(nara, { conversations, remoteFriends, mailbox, gate, myCard });
+    const view = () =>
+      friendsView(nara, {
+        conversations,
+        remoteFriends,
+        mailbox,
+        gate,
+        cachedNaras: cache.records,
+        myCard,
+      });
     userData.onChange(nara.viewChanged);
     const refreshActivities = feed.addSource(() => listMailActivities(view(), me.name));
     userData.onChange(refreshActivities);
     gate.onChange(refreshActivities);
     gate.useContacts(indexContacts(userData));
+
+    /** Has the cache follow the friends, and gives the directory the cards that know better. */
+    const shareCards = async (): Promise<void> => {
+      await cache.load();
+      const cards = listFriends(userData).map(({ card }) => card);
+      for (const card of cards) {
+        const { key: publicKey, ...shown } = card;
+        if (isCardLater(card, conversations, cache.records.get(card.name)))
+          nara.directory.offerAppearance({ ...shown, publicKey }, "card");
+      }
+      cache.retain(cards.map(({ key }) => key));
+    };
+    userData.watch(friendships, () => void shareCards());
+    userData.watch(profiles, () => void shareCards());
+    cache.onChange((name) => {
+      const key = cache.records.get(name)?.publicKey;
+      if (key === undefined || findFriend(userData, key)) nara.viewChanged();
+    });
 
     const takePats = async (): Promise<void> => {
       if (!userData.isPersistent || !(await sync.ensurePulled()) || sync.hasGaps()) return;
@@ -144,7 +172,7 @@ export const friendsService = builtInService({
           server.onStateChange(onConnectionChange),
           server.onMail(mailReceiver.fetch),
           // The server holds back a blocked nara's mail until the unblock.
-          needs.cache.onWithdrawal((it) => needs.cache.withdrawalOf(it) ?? mailReceiver.fetch()),
+          cache.onWithdrawal((it) => cache.withdrawalOf(it) ?? mailReceiver.fetch()),
           presence.onNeighbourChange(({ after }) =>
             outbox.neighbourChanged(after.status.publicKey),
           ),

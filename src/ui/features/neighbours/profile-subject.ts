@@ -3,13 +3,13 @@
  * friend, or a nara that only the server knows.
  */
 import { createEffect, createResource } from "solid-js";
+import { isPersonalityKnown } from "../../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { findBlocked, relationTo, subjectOf, useSubject } from "../../contacts/friend-names.ts";
 import { withCharacter } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
 import { browserBadge } from "../../naras/names.ts";
 import { asNeighbour } from "../../naras/neighbour-list.ts";
 import { iframePathOf } from "../../navigation/embedding.ts";

@@ -4,6 +4,7 @@
  */
 
 import { Match, Show, Switch } from "solid-js";
+import { isPersonalityKnown } from "../../../app/view/absent-neighbour.ts";
 import { describeTrend } from "../../../locales/event-wording.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
@@ -14,7 +15,6 @@ import { EmbedLink, ShareNara } from "../../components/share.tsx";
 import { isServerBusy, shownOnline } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { BlockedSheet, DeletedNotice } from "../moderation/moderation.tsx";

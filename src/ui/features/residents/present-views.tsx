@@ -169,7 +169,7 @@ interface ParcelProps extends WithStories {
 
 /** Shows the unopened present that became due first, with a button to open it. */
 const Parcel = (props: ParcelProps) => {
-  const { client, rememberedNaras } = usePage();
+  const { client } = usePage();
   const { presents, stories } = props.texts;
   const feedback = createFeedback();
   const waiting = () =>
@@ -179,7 +179,7 @@ const Parcel = (props: ParcelProps) => {
       .sort((a, b) => a.dueAtDays - b.dueAtDays)[0];
   /** The resident who plays the giver, if this village has one. */
   const resident = () =>
-    [...client.view.neighbours, ...rememberedNaras].find(
+    [...client.view.neighbours, ...client.view.knownResidents].find(
       ({ character }) => character === waiting()?.giver.id,
     );
   const arrival = () => (resident() ? presents.atDoor : presents.byPost);

@@ -6,6 +6,7 @@
  */
 
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
+import { isPersonalityKnown } from "../../../app/view/absent-neighbour.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { Creature } from "../../components/creature.tsx";
@@ -13,7 +14,6 @@ import { NaraName } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
 import { listPeople } from "../../naras/people.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
