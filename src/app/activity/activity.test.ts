@@ -18,6 +18,7 @@ import { sampleFriend } from "../../ui/testing/sample-friends.ts";
 import { samplePostcard } from "../../ui/testing/sample-postcard.ts";
 import { sampleNeighbour } from "../../ui/testing/sample-view.ts";
 import { listMailActivities } from "../services/friends/mail-activity.ts";
+import { gateService } from "../services/gate.ts";
 import { toActivity } from "./event-activity.ts";
 import { activityFeedService } from "./feed.ts";
 import { findJourneys, listSeenCards } from "./journeys.ts";
@@ -92,7 +93,8 @@ test("the feed retains the newest hundred activities, and the newest fifty perso
 test("activities of a blocked nara are omitted", async () => {
   const nara = await naraWith([social("fox", "wave"), social("owl", "wave")]);
   await unwrap(nara.block(keyOf("fox"), "fox", true));
-  expect(nara.view().activities).toMatchObject([{ actor: "owl" }]);
+  const { activities } = nara.runtime.apiOf(gateService).admit(nara.view());
+  expect(activities).toMatchObject([{ actor: "owl" }]);
 });
 
 const carriers = ["bob", "cat", "dan", "eve"];

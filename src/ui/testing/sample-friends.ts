@@ -37,7 +37,6 @@ export function sampleFriend(
     personality,
     sinceMs: 0,
     standing: "friend",
-    isBlocked: false,
     lastLetter: null,
     game: null,
     lastResult: null,

@@ -11,7 +11,6 @@ import {
   deletedFriends,
   type Friend,
   type FriendsContext,
-  isBlocked,
   listFriends,
   listOpenInvitations,
   listRequests,
@@ -100,7 +99,6 @@ export interface FriendView extends NaraCard {
    * this village, see the neighbour's status instead.
    */
   readonly hat?: { readonly trend: string; readonly trendEmoji: string } | undefined;
-  readonly isBlocked: boolean;
   readonly unreadLetters: number;
   readonly lastLetter: FriendMessageView | null;
   /** The state of the latest message that this nara has sent, of any type. */
@@ -279,7 +277,6 @@ function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): 
     ...(remote?.hat && { hat: { ...remote.hat } }),
     lastSentState,
     standing: userData.get(deletedFriends, card.key) ? "deleted" : standing,
-    isBlocked: isBlocked(userData, card.key),
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
     lastLetter:
       lastLetter === undefined ? null : toMessageView(conversations, card.key, lastLetter),
