@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { withFriends } from "../naras/neighbour-list.ts";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
-import { findBlocked, findFriend, resolveSubject, subjectOf } from "./friend-names.ts";
+import { findBlocked, findFriend, hasNamesake, resolveSubject, subjectOf } from "./friend-names.ts";
 
 const present = { ...sampleNeighbour(0, 0), name: "alice", nickname: "Al", publicKey: "new+/=" };
 const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
@@ -37,4 +37,13 @@ test("a sheet that was opened by name follows the friend's key through a change 
   const later = { friends: { ...friends, all: renamed }, neighbours: [] };
   expect(resolveSubject(later, "alice", before)).toMatchObject({ key: "new+/=", name: "fern" });
   expect(resolveSubject(later, "bob", before)).toEqual({ subject: "bob", name: "bob" });
+});
+
+test("a deleted friend is no neighbour, and is told apart from the next holder of its name", () => {
+  const deleted = { ...all[1]!, standing: "deleted" as const };
+  const alone = { ...friends, all: [deleted] };
+  expect(withFriends([], alone)).toEqual([]);
+  expect(hasNamesake({ friends: alone, neighbours: [] }, deleted)).toBe(false);
+  expect(withFriends([present], alone)).toEqual([present]);
+  expect(hasNamesake({ friends: alone, neighbours: [present] }, deleted)).toBe(true);
 });

@@ -1,11 +1,15 @@
 /**
- * Prepares the list of neighbours for display. Friends are always listed, even if the user's nara has
+ * Prepares the list of neighbours for display. Living friends are always listed, even if the user's nara has
  * forgotten them or they live in another village.
  */
 
 import { absentNeighbour, isPersonalityKnown } from "../../app/view/absent-neighbour.ts";
 import type { FriendsView, FriendView, NeighbourView } from "../../app/view/view.ts";
 import { browserBadge } from "./names.ts";
+
+/** Returns the friends who can still be met. Of a deleted one, only the conversation remains. */
+export const livingFriends = ({ all }: Pick<FriendsView, "all">): readonly FriendView[] =>
+  all.filter(({ standing }) => standing !== "deleted");
 
 /**
  * Converts a friend to a neighbour entry.
@@ -39,8 +43,9 @@ export function asNeighbour(friend: FriendView, named?: NeighbourView): Neighbou
  */
 export function withFriends(
   neighbours: readonly NeighbourView[],
-  { all }: Pick<FriendsView, "all">,
+  friends: Pick<FriendsView, "all">,
 ): readonly NeighbourView[] {
+  const all = livingFriends(friends);
   const byName = new Map(neighbours.map((nara) => [nara.name, nara]));
   // If several friends share a name, prefer the one who is a neighbour, by inserting that friend
   // last.

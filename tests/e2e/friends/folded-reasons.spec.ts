@@ -57,7 +57,7 @@ test("a stranger's tease is folded, can be reported, and goes with a block", asy
     expect(await axeViolationsOf(page)).toEqual([]);
 
     await openView(page, `/network?event=${tease.id}`);
-    await expect(page.getByText("Message hidden")).toBeVisible();
+    await expect(page.getByText("A message from a stranger")).toBeVisible();
     await expect(button("Show message")).toBeVisible();
     await expect(body).not.toContainText(text);
     await button("Show message").click();

@@ -8,6 +8,7 @@ import { axeViolationsOf } from "../support/axe.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "../support/devices.ts";
 import {
   expectOwnName,
+  neighbourNamed,
   openView,
   shortName,
   visit,
@@ -117,16 +118,19 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await inspect(friend, "add-device");
   });
 
-  await test.step("a letter to the deleted nara is not delivered", async () => {
+  await test.step("the friend learns of the deletion before writing", async () => {
     await openView(friend, `/letters/${ana}`);
-    await friend.getByLabel("Your letter").fill("Are you there?");
-    await button(friend, "Send letter").click();
     await expect(friend.getByText("can't receive mail any more")).toBeVisible();
+    await expect(friend.getByLabel("Your letter")).toBeHidden();
     await inspect(friend, "friend");
     await openView(friend, `/nara/${ana}`);
     await expect(friend.getByRole("dialog").getByText("Deleted", { exact: true })).toBeVisible();
     await expect(button(friend, "Remove friend")).toBeVisible();
     await expect(button(friend, "Block")).toBeHidden();
+    await expect(friend.getByRole("link", { name: "Write a letter" })).toBeHidden();
+    await openView(friend, "/neighbours");
+    await expect(friend.getByRole("heading", { name: "Neighbours", level: 1 })).toBeVisible();
+    await expect(neighbourNamed(friend, ana)).toHaveCount(0);
   });
 });
 

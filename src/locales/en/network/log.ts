@@ -146,7 +146,7 @@ export const log = {
   unknownPath: "no longer known",
   transports: { plaza: "plaza", mesh: "mesh" },
 
-  folded: "Message hidden",
+  folded: "A message from a stranger",
   quote: (joke: Phrase) => phrase`“${joke}”`,
   facts: {
     signature: "Signature",

@@ -133,7 +133,7 @@ export const log: typeof english.log = {
   unknownPath: "ya no se sabe",
   transports: { plaza: "plaza", mesh: "malla" },
 
-  folded: "Mensaje oculto",
+  folded: "Un mensaje de alguien que no conoces",
   quote: (joke) => phrase`«${joke}»`,
   facts: { signature: "Firma", route: "Ruta", effect: "Efecto", fades: "Se atenúa", date: "Fecha" },
   signatures: {

@@ -21,7 +21,7 @@ import { findFriend, relationTo, subjectOf } from "../../contacts/friend-names.t
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { matchesSearch } from "../../naras/names.ts";
-import { asNeighbour, sortNeighbours } from "../../naras/neighbour-list.ts";
+import { asNeighbour, livingFriends, sortNeighbours } from "../../naras/neighbour-list.ts";
 import { countPeople, listPeople } from "../../naras/people.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
@@ -51,10 +51,8 @@ export const Neighbours = () => {
    * a friend who shares a name with another friend.
    */
   const namesakes = createMemo(() =>
-    view.friends.all
-      .filter(
-        ({ key, name, standing }) => standing !== "deleted" && findFriend(view, name)?.key !== key,
-      )
+    livingFriends(view.friends)
+      .filter(({ key, name }) => findFriend(view, name)?.key !== key)
       .map((friend) => asNeighbour(friend)),
   );
   const found = createMemo(() => {
@@ -73,7 +71,7 @@ export const Neighbours = () => {
     const sectionOf = new Map<string, string>([
       ...people().sleepers.map(({ name }) => [name, "sleeper"] as const),
       ...people().passersBy.map(({ name }) => [name, "passerBy"] as const),
-      ...view.friends.all.map(({ name }) => [name, "friend"] as const),
+      ...livingFriends(view.friends).map(({ name }) => [name, "friend"] as const),
     ]);
     const groups = new Map<string, NeighbourView[]>();
     for (const nara of found()) {

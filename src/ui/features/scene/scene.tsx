@@ -14,6 +14,7 @@ import { NaraName } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { livingFriends } from "../../naras/neighbour-list.ts";
 import { listPeople } from "../../naras/people.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
@@ -122,10 +123,9 @@ export const Scene = (props: SceneProps) => {
     if (hidden) newsWaitsUntilMs = habitAtMs + habitDurationMs;
   });
 
-  const friends = createMemo(() => {
-    const living = view.friends.all.filter(({ standing }) => standing !== "deleted");
-    return [...new Set(byLatestLetter(living).map(({ name }) => name))];
-  });
+  const friends = createMemo(() => [
+    ...new Set(byLatestLetter(livingFriends(view.friends)).map(({ name }) => name)),
+  ]);
   /** Half of the slots are for people: friends first, then those who are awake, then sleepers. */
   const sleepers = createMemo(() => {
     const people = listPeople(view, names.kindOf);
