@@ -62,6 +62,8 @@ test("a day online lifts no limit on clout, and lets no flood erase a regular's"
   const ana = village.addPerson("ana");
   await village.during(unwrap((await village.open(ana)).sendPostcard("Greetings")));
   await village.close(ana);
+  // The residents exchange their credits for her postcard.
+  await clock.pass({ minutes: 20 });
 
   const keys = [true, false, true, false].map((poses, index) =>
     createKey(village, `patient-${index}`, poses),
