@@ -11,7 +11,6 @@ import {
   type WithdrawnFingerprints,
 } from "../../app/base/withdrawals.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import type { Erasures } from "../erasure/erasures.ts";
 import type { ServerBlocklist } from "./blocklist.ts";
 
 export interface Withdrawals {
@@ -24,7 +23,10 @@ export interface Withdrawals {
 export interface WithdrawalsDeps {
   readonly clock: Pick<Clock, "after" | "yieldToEventLoop">;
   readonly blocklist: Pick<ServerBlocklist, "naras" | "onChange">;
-  readonly erasures: Pick<Erasures, "hasFingerprint" | "onErased">;
+  readonly erasures: {
+    hasFingerprint(fingerprint: string): boolean;
+    onErased(listener: (fingerprints: readonly string[]) => void): Cancel;
+  };
 }
 
 /** Joins the block of a name with that of its key. */

@@ -369,3 +369,24 @@ test.each([404, 410])(
     expect(sent).toEqual(["old", "new"]);
   },
 );
+
+test("a notification is not retried once its sender is blocked", async () => {
+  const { network, clock, store, notifier, sent } = await start({ status: 503 });
+  let isBlocked = false;
+  const blocklist = { hasNara: (name: string) => isBlocked && name === "ben" };
+  const post = await startPostNetwork(
+    { store, blocklist, notify: notifier.notify, pushHandlers: notifier.handlers },
+    network,
+  );
+  const [ana, ben] = [await post.open("ana"), await post.open("ben")];
+  await post.done(ben.acceptInvitation((await post.done(ana.invite())).code), 5);
+  const subscribe = device("laptop");
+  await post.done(post.connectionOf(ana).request("push.update", { subscribe, unsubscribe: [] }));
+  await post.close(ana);
+
+  await post.done(ben.writeLetter(ana.runtime.me.publicKey, "Hello"), 1);
+  expect(sent).toEqual(["laptop"]);
+  isBlocked = true;
+  await clock.pass({ minutes: 10 });
+  expect(sent).toEqual(["laptop"]);
+});
