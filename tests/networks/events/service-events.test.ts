@@ -443,6 +443,18 @@ test("no handler sees an entry in a name that only the server knows to be anothe
   expect(authors).toEqual(["fred"]);
 });
 
+test("an equal peer confirms an entry only after the server has checked its author's name", async () => {
+  const owners = new Map([["erin", testIdentityNamed("erin", crypto).publicKey]]);
+  const { ana, clock } = await startWithOwners(owners, () => []);
+  await clock.pass({ seconds: 10 });
+  const entries = [craft("erin", "mallory", clock.nowNs()), craft("fred", "fred", clock.nowNs())];
+  const deliver = async () =>
+    (await Promise.all([dropsOf(ana, entries, { path: "direct" }), clock.pass({ seconds: 2 })]))[0];
+  expect(await deliver()).toEqual({ unknown_sender: 2 });
+  expect(await deliver()).toEqual({ key_conflict: 1 });
+  expect(messagesAt(ana)).toEqual(["by fred"]);
+});
+
 test.each(["pinned", "forgotten"])(
   "an entry whose key is %s does not lock out the name's next owner",
   async (state) => {

@@ -180,8 +180,9 @@ export function createServiceEventSync(
     // This nara has asked for these events, within its own budget.
     if (path === "sync" || path === "import") return undefined;
     if (path !== "direct") return "wrong_topic";
-    // Pages take a resident's keys for the server's. The author retries until the server has answered.
-    if (nara.trust.tierOf(me.name) === "bootstrap" && !deps.isChecked(emitter))
+    // Whoever confirms an event may store it for longer than the server reserves its author's name, and
+    // pages take a resident's keys for the server's. The author retries until the server has answered.
+    if (findPrimaryResident(nara) === undefined && !deps.isChecked(emitter))
       return "unknown_sender";
     return isWithinRate(emitter, 2 * serviceEventsPerMinute) ? undefined : "rate_limited";
   });
