@@ -101,7 +101,7 @@ export function useFriendName(): (friend: NaraCard) => ShownName {
 /** Returns whether another friend, or a neighbour that has succeeded a deleted one, has the name. */
 export const hasNamesake = (view: FriendsAndNeighbours, { key, name }: NaraCard): boolean =>
   view.friends.all.some((friend) => friend.name === name && friend.key !== key) ||
-  view.neighbours.some((nara) => nara.name === name && nara.publicKey !== key);
+  view.neighbours.some((nara) => nara.name === name && (nara.publicKey || key) !== key);
 
 /** Finds a nara by key, or else by name, unless that has passed to a neighbour with another key. */
 function findBySubject<Nara extends Pick<NaraCard, "key" | "name">>(
