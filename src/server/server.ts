@@ -35,7 +35,7 @@ import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { openBlocklist } from "./access/blocklist.ts";
 import { openWithdrawals } from "./access/withdrawals.ts";
-import { serveStatus } from "./admin/status.ts";
+import { isServerRunning, serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
 import { createPushEgress } from "./api/push-egress.ts";
@@ -60,6 +60,7 @@ import { ensureFormat } from "./store/format.ts";
 import { findStorageKind } from "./store/storage-kind.ts";
 import { createStoredNames } from "./store/stored-names.ts";
 import { tables } from "./store/tables.ts";
+import { upgradeFormat } from "./store/upgrade-format.ts";
 import { createTunnelHooks } from "./tunnel-hooks.ts";
 import { openBridge } from "./villages/bridge.ts";
 import { createTcpServer, labelOf } from "./villages/village-plaza.ts";
@@ -118,6 +119,14 @@ async function startComponents(
   // Storage and clustering.
   const cluster = deps.cluster ?? unwrapOrThrow(await openCluster(context, options));
   atStop(cluster.close);
+  unwrapOrThrow(
+    await upgradeFormat({
+      store: cluster.store,
+      clock,
+      isServerRunning: () => isServerRunning(cluster),
+      notify: (text) => log({ level: "warn", service: "store", text }),
+    }),
+  );
   unwrapOrThrow(await ensureFormat(cluster.store));
   // Entries expire only in open tables, so also open those that the options leave unused.
   for (const spec of Object.values(tables)) cluster.store.table(spec);
@@ -152,9 +161,20 @@ async function startComponents(
 
   // Names, and villages, each with its own plaza.
   const uplink = unwrapOrThrow(await openUplink(context, options));
-  const storedNames = createStoredNames({ store, clock, residents: bootstrapPeers });
+  const { rows, ...storedNames } = createStoredNames({ store, clock, residents: bootstrapPeers });
   const names = withProvisionalNames(storedNames, uplink, context.warn);
-  const shared = { ...context, store, bus, blocklist, erasures, names, quotaOf, clientIps, rules };
+  const shared = {
+    ...context,
+    store,
+    rows,
+    bus,
+    blocklist,
+    erasures,
+    names,
+    quotaOf,
+    clientIps,
+    rules,
+  };
   const villages = createVillages({
     ...shared,
     holdsAddress: (name, address): boolean => relay.connected.holdsAddress(name, address),
@@ -167,7 +187,7 @@ async function startComponents(
   });
   atStop(villages.stop);
   const assignments = createVillageAssignments({
-    store,
+    rows,
     villages,
     villageSize: options.villageSize,
   });
@@ -185,7 +205,7 @@ async function startComponents(
     : undefined;
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
-  const appearances = createAppearanceLookUps({ store, bus, assignments, blocklist });
+  const appearances = createAppearanceLookUps({ rows, clock, bus, assignments, blocklist });
   const recentGuests = openRecentGuests(shared);
   atStop(recentGuests.stop);
   const otherRelays = createClusterRelays(shared);
@@ -203,7 +223,6 @@ async function startComponents(
     withdrawals,
     rejectsFriendRequests: options.strangers === "hidden",
     ownerOf: names.ownerOf,
-    villageOf: assignments.assignedVillageOf,
     lookUp: appearances.lookUp,
     takePats: pats.take,
     notify: notifier?.notify,
@@ -269,7 +288,7 @@ async function startComponents(
       villages,
       withdrawals,
       recentGuests,
-      findNara: async (name) => (blocklist.hasNara(name) ? undefined : appearances.find(name)),
+      findNara: appearances.find,
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
     }),
     pages: createServerPages(builtPage, {
@@ -277,7 +296,7 @@ async function startComponents(
       warn: context.warn,
       publicUrl: publicUrl[0],
       embedOn,
-      findNara: async (name) => (blocklist.hasNara(name) ? undefined : appearances.lookUp(name)),
+      findNara: appearances.lookUp,
     }),
     arrivals,
     certificate,

@@ -43,7 +43,7 @@ async function open(line: string) {
 
 async function expectToWork(line: string): Promise<void> {
   const { store } = await open(line);
-  expect(await store.table(tables.names).put("alice", hello)).toBe("stored");
+  expect(await store.table(tables.naras).put("alice", hello)).toBe("stored");
 }
 
 /** Returns a NATS configuration with a single account, which all connections use. */

@@ -43,7 +43,7 @@ export function withFaults(inner: Store) {
       return {
         get: (key) => run(named("get", key), () => table.get(key)),
         list: (prefix) => run(named("list", prefix), () => table.list(prefix)),
-        delete: (key) => run(named("delete", key), () => table.delete(key)),
+        delete: (...args) => run(named("delete", args[0]), () => table.delete(...args)),
         usage: () => run(named("usage"), table.usage),
         put: (...args) => run(named("put", args[0]), () => table.put(...args), failWrite),
         create: (...args) => run(named("create", args[0]), () => table.create(...args), failWrite),

@@ -2,6 +2,7 @@
  * A simulated server with residents, their persisted state, and browser naras ("pages"). The server
  * can stop, crash and start again.
  */
+
 import type { Plaza, PlazaLink } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -9,6 +10,7 @@ import type { Service } from "../../src/nara/runtime/service.ts";
 import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
 import { openResidentState, type ResidentState } from "../../src/server/residents/persistence.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { openNameRows } from "../../src/server/store/name-rows.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { withFaults } from "./faulty-store.ts";
@@ -99,7 +101,8 @@ export function createServer(options: ServerOptions = {}) {
     } = {}) {
       const keys = keysOf(souls);
       const log = ({ text }: { readonly text: string }) => void logged.push(text);
-      residentState = openResidentState({ isInCluster, store, clock, log, residents: keys });
+      const rows = openNameRows({ store, clock });
+      residentState = openResidentState({ isInCluster, store, rows, clock, log, residents: keys });
       isUp = true;
       broker.up();
       relay.start();

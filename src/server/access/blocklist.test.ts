@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
+import { reserveName } from "../../../tests/support/name-rows.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { LogLine } from "../../nara/base/ports.ts";
 import { generateName, isValidPeerName } from "../../nara/identity/names.ts";
@@ -10,7 +11,6 @@ import { unwrapOrThrow } from "../../relay/base/startup.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
-import { tables } from "../store/tables.ts";
 import { requirePosix } from "../testing/platform.ts";
 import { classifyTarget, formatName, parseTarget } from "./block-target.ts";
 import { openBlocklist } from "./blocklist.ts";
@@ -152,7 +152,7 @@ test("a failed start names the first ten invalid lines, and counts the rest", as
 
 test("the log names each new line with a name that the server does not know", async () => {
   const { file, store, open, logged } = setUp("noisy-bear-189\n192.0.2.1\nnoisy-baer-189\n");
-  await store.table(tables.names).put("noisy-bear-189", Buffer.from(`${"A".repeat(43)}=`));
+  await reserveName(store, createVirtualClock(), "noisy-bear-189", `${"A".repeat(43)}=`);
   const first = logged("does not know this name");
   await open();
   expect(await first).toContain("line 3: blocked noisy-baer-189.");

@@ -16,9 +16,8 @@ import { linesOf, readTextFile } from "../../relay/base/text-file.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import { readAppearance } from "../store/records.ts";
+import { openNameRows } from "../store/name-rows.ts";
 import type { Store } from "../store/store.ts";
-import { createOwnerLookUp } from "../store/stored-signers.ts";
 import { tables } from "../store/tables.ts";
 import { classifyTarget, parseTarget, withoutNamePrefix } from "./block-target.ts";
 
@@ -100,13 +99,13 @@ export async function openBlocklist(
   let isStopped = false;
   /** A mistyped name is still a valid one, so the only sign of a typo is that nobody has it. */
   const reportUnknownNames = async (targets: readonly (readonly [string, number])[]) => {
-    const findOwner = createOwnerLookUp(store, clock);
+    const rows = openNameRows({ store, clock });
     const notices: string[] = [];
     for (const [target, line] of targets) {
       if (isStopped) return;
       if (classifyTarget(target) !== "name") continue;
       const name = withoutNamePrefix(target);
-      if (((await findOwner(name)) ?? (await readAppearance(store, name))) === undefined)
+      if ((await rows.read(name)).key === undefined)
         notices.push(`blocklist ${file}, line ${line}: blocked ${target}. ${unknownNameNotice}`);
     }
     for (const notice of abridge(notices, file)) warn(notice);

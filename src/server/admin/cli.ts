@@ -19,12 +19,13 @@ import type { Options } from "../options/options.ts";
 import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
 import { onStoreError } from "../store/failures.ts";
 import { readUsableFormat } from "../store/format.ts";
+import { upgradeFormat } from "../store/upgrade-format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand, sweepCommand } from "./erasure-commands.ts";
 import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
 import { repairCommand } from "./repair.ts";
-import { statusCommand } from "./status.ts";
+import { isServerRunning, statusCommand } from "./status.ts";
 
 const adminCommands = {
   status: statusCommand,
@@ -160,7 +161,13 @@ export async function executeCommand(
   deps: ProcessDeps,
 ): Promise<Result<void>> {
   const execute = async (): Promise<Result<void>> => {
-    const checked = command.replacesData ? ok(undefined) : await readUsableFormat(deps.store);
+    if (command.replacesData) return command.run(args, deps);
+    const upgraded = await upgradeFormat({
+      ...deps,
+      isServerRunning: () => isServerRunning(deps),
+      notify: deps.printError,
+    });
+    const checked = upgraded.ok ? await readUsableFormat(deps.store) : upgraded;
     return checked.ok ? command.run(args, deps) : checked;
   };
   return execute().catch(onStoreError(({ message }) => err(`${name} did not finish: ${message}`)));

@@ -11,6 +11,7 @@ import { isValidPeerName } from "../../nara/identity/names.ts";
 import { quoted } from "../../relay/options/given-options.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { classifyTarget, formatName, withoutNamePrefix } from "../access/block-target.ts";
+import { limits } from "../base/limits.ts";
 import { eraseNara, findOwnKeys } from "../erasure/erase.ts";
 import { applyRule } from "../erasure/rules.ts";
 import { sweepNow } from "../erasure/sweep.ts";
@@ -20,9 +21,10 @@ import {
   readErasureTime,
   tombstonesOf,
 } from "../erasure/tombstones.ts";
-import { parseSouls, readRegistration } from "../store/records.ts";
+import { ownerIn } from "../store/name-row.ts";
+import { openNameRows } from "../store/name-rows.ts";
 import type { Store } from "../store/store.ts";
-import { createOwnerLookUp } from "../store/stored-signers.ts";
+import { parseSouls } from "../store/stored-souls.ts";
 import { type TableSpec, tables } from "../store/tables.ts";
 import { type AdminCommand, formatDate, type ProcessDeps } from "./command.ts";
 import { readPendingSouls } from "./export-import.ts";
@@ -89,7 +91,8 @@ export const sweepCommand: AdminCommand<ProcessDeps> = {
 async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureTarget>> {
   const { store, print } = deps;
   if (!isValidPeerName(name)) return err(`${quoted(name)} is not a valid nara name`);
-  const nara = { name, publicKey: await createOwnerLookUp(store, deps.clock)(name) };
+  const stored = await openNameRows(deps).read(name);
+  const nara = { name, publicKey: ownerIn(stored) };
   const usage = new Map<TableSpec, { label: string; entries: number; bytes: number }>();
   for await (const { spec, label, value } of readOwnEntries(store, nara)) {
     const { entries = 0, bytes = 0 } = usage.get(spec) ?? {};
@@ -99,12 +102,13 @@ async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureT
   if (usage.size === 0 && nara.publicKey === undefined && erasedAtMs === undefined)
     return err(`nothing is stored under the name ${name}. Use its full name, not its nickname`);
 
-  const registration = await readRegistration(store, name);
+  const terms = Object.entries(stored.untilMs).map(([why, ms]) => `${formatDate(ms)} (${why})`);
   const facts = {
     name,
     key: nara.publicKey,
-    village: await readVillage(store, name),
-    renewed: registration && formatDate(registration.renewedAtMs),
+    village: stored.village,
+    renewed: stored.renewalDueMs && formatDate(stored.renewalDueMs - limits.api.renewalMs),
+    until: terms.join(", "),
     erased:
       erasedAtMs &&
       `${formatDate(erasedAtMs)}; its name is reserved until ${formatDate(erasedAtMs + tables.erasures.ttlMs)}`,
@@ -133,15 +137,10 @@ async function* readOwnEntries(store: Store, nara: ErasureTarget) {
   }
 }
 
-async function readVillage(store: Store, name: string): Promise<number | undefined> {
-  const assignment = await store.table(tables.homes).get(name);
-  return assignment ? Number(fromUtf8(assignment)) : (await readRegistration(store, name))?.village;
-}
-
 /** Returns an error if the nara is a resident, or if unreadable souls leave that open. */
 async function ensureNotResident(deps: ProcessDeps, name: string): Promise<Result<void>> {
   const table = deps.store.table(tables.souls);
-  const village = await readVillage(deps.store, name);
+  const { village } = await openNameRows(deps).read(name);
   // The assignments of an inactive village's residents expire, so a nara without one could be a
   // resident of any village.
   const villages = village === undefined ? await table.list("") : [firstVillage, village];

@@ -16,9 +16,9 @@ import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";
 import { currentFormat, ensureFormat, writeFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
-import { formatSouls, openVillageSouls } from "../store/records.ts";
 import { encodeJson, type Store } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
+import { formatSouls, openVillageSouls } from "../store/stored-souls.ts";
 import { tables } from "../store/tables.ts";
 import { expectMode } from "../testing/platform.ts";
 import { createTemporaryDatabase } from "../testing/temporary-database.ts";
@@ -93,14 +93,14 @@ test("the entries of the blocklist file are imported as blocks", async () => {
 
 test("an imported entry keeps its original expiry time", async () => {
   const { source, target, clock, exportFrom, importInto } = setUp();
-  const writtenMs = Number(clock.nowNs() / 1_000_000n) - 7 * dayMs + 5000;
-  await source.table(tables.names).put("alice", value, writtenMs);
+  const writtenMs = Number(clock.nowNs() / 1_000_000n) - 30 * dayMs + 5000;
+  await source.table(tables.mail).put("alice", value, writtenMs);
   await exportFrom(source);
   await importInto(target);
   await clock.advance(4999);
-  expect(await target.table(tables.names).list("")).toEqual(["alice"]);
+  expect(await target.table(tables.mail).list("")).toEqual(["alice"]);
   await clock.advance(1);
-  expect(await target.table(tables.names).list("")).toEqual([]);
+  expect(await target.table(tables.mail).list("")).toEqual([]);
 });
 
 test.for([
@@ -168,7 +168,7 @@ test("a corrupt, truncated, foreign, older or newer file changes nothing, even w
     [gzipSync("hello\n"), "not an export"],
     [edited('"mail"', '"future"'), 'the table "future" is unknown'],
     [edited(/"format":\d+/, `"format":${currentFormat + 1}`), "newer version"],
-    [edited(/"format":\d+/, `"format":${currentFormat - 1}`), "older version"],
+    [edited(/"format":\d+/, '"format":2'), "older version"],
   ];
   for (const [content, error] of cases) {
     fs.writeFileSync(file, content);
@@ -180,7 +180,7 @@ test("a corrupt, truncated, foreign, older or newer file changes nothing, even w
 
 test("no server starts after an import that ran out of storage, and the import can be repeated", async () => {
   const { source, target, exportFrom, importInto } = setUp();
-  for (const spec of [tables.names, tables.mail]) await source.table(spec).put("alice", value);
+  for (const spec of [tables.naras, tables.mail]) await source.table(spec).put("alice", value);
   await exportFrom(source);
   const table: Store["table"] = (spec) =>
     spec === tables.mail ? { ...target.table(spec), put: async () => "full" } : target.table(spec);
@@ -197,7 +197,7 @@ test("--replace keeps the erasures and blocks of the replaced data, wherever it 
     const [alice, bob] = ["alice-key", "bob-key"];
     for (const store of [source, target])
       for (const [name, publicKey] of Object.entries({ alice, bob })) {
-        await store.table(tables.names).put(name, bytesOf(publicKey));
+        await store.table(tables.naras).put(name, bytesOf(publicKey));
         await store.table(tables.segments).put(`${publicKey} 1`, value);
         await store.table(tables.stashes).put(`resident ${name}`, encodeJson({ name, publicKey }));
       }
@@ -214,7 +214,7 @@ test("--replace keeps the erasures and blocks of the replaced data, wherever it 
 
     expect(await target.table(tables.erasures).list("")).toEqual(erasures);
     expect((await target.table(tables.blocks).list("")).toSorted()).toEqual(["earlier", "later"]);
-    expect(await target.table(tables.names).list("")).toEqual(["bob"]);
+    expect(await target.table(tables.naras).list("")).toEqual(["bob"]);
     expect(await target.table(tables.segments).list("")).toEqual([`${bob} 1`]);
     expect(await target.table(tables.stashes).list("")).toEqual(["resident bob"]);
   }));
@@ -241,7 +241,7 @@ test("an export contains each entry once, and the format version", async () => {
   const { source, file, exportFrom } = setUp();
   await source.table(tables.reserveSegments).put("segment", value);
   await exportFrom(source);
-  expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":3,.*"entries":1}/s);
+  expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":4,.*"entries":1}/s);
 });
 
 test("a held lease reveals a running server that is reconnecting, and a released one does not", async () => {

@@ -6,8 +6,8 @@
  *
  * | line | content |
  * |---|---|
- * | first | `{"type":"nara-tab export","format":3,"createdAt":"2026-05-17T12:00:00.000Z"}` |
- * | each entry | `{"type":"entry","table":"names","key":"alice","writtenMs":…,"value":"BASE64"}` |
+ * | first | `{"type":"nara-tab export","format":4,"createdAt":"2026-05-17T12:00:00.000Z"}` |
+ * | each entry | `{"type":"entry","table":"naras","key":"alice","writtenMs":…,"value":"BASE64"}` |
  * | last | `{"type":"end","entries":2}` |
  *
  * If a key appears more than once, its last entry wins.
@@ -37,16 +37,18 @@ import { assertUndamaged, hasDamagedStructure } from "../store/data-folder.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import {
   currentFormat,
+  isUpgradable,
   readFormat,
   type StoredFormat,
   validateFormat,
   writeFormat,
 } from "../store/format.ts";
-import { formatSouls, openVillageSouls } from "../store/records.ts";
 import { readSoulsFile, writeSoulsFile } from "../store/souls-file.ts";
 import { repairAdvice } from "../store/sqlite-file.ts";
 import { DamagedEntryError, encodeJson, type Store, type StoredEntry } from "../store/store.ts";
+import { formatSouls, openVillageSouls } from "../store/stored-souls.ts";
 import { type TableSpec, tables } from "../store/tables.ts";
+import { createConverter, deleteOldEntries, oldTables } from "../store/upgrade-format.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { isServerRunning } from "./status.ts";
 
@@ -239,23 +241,22 @@ async function* encodeExport(
 
 /**
  * Decodes an export file, and passes each entry to `handle`. The file is only known to be intact
- * once the promise has resolved.
+ * once the promise has resolved, with its format.
  *
  * @throws if the file is corrupt, truncated or in another format
  */
 async function decodeExport(
   input: AsyncIterable<Uint8Array>,
   handle: (entry: ExportedEntry) => Promise<void> | undefined,
-): Promise<void> {
+): Promise<number> {
   const text = pipeline(Readable.from(input), createGunzip(), () => {});
-  let hasHeader = false;
+  let format: number | undefined;
   let read = 0;
   let isComplete = false;
   try {
     for await (const line of splitLines(text)) {
-      if (!hasHeader) {
-        checkHeader(line);
-        hasHeader = true;
+      if (format === undefined) {
+        format = parseHeader(line);
         continue;
       }
       const parsed = parseJsonAs(lineSchema, line);
@@ -266,19 +267,21 @@ async function decodeExport(
     }
   } catch (error) {
     if (!errorCode(error)?.startsWith("Z_")) throw error;
-    throw new Error(hasHeader ? corruptMessage : "the file is damaged, or is not an export");
+    throw new Error(format ? corruptMessage : "the file is damaged, or is not an export");
   }
-  if (!isComplete) throw new Error(corruptMessage);
+  if (!isComplete || format === undefined) throw new Error(corruptMessage);
+  return format;
 }
 
 const corruptMessage = "the file is damaged or truncated";
 
-/** @throws unless the line is the header of an export in the current format */
-function checkHeader(line: string): void {
+/** @throws unless the line is the header of an export in a usable format */
+function parseHeader(line: string): number {
   const header = parseJsonAs(headerSchema, line);
   if (header === undefined) throw new Error("the file is not an export of nara-tab");
   const error = validateFormat(header.format, "the file");
   if (error !== undefined) throw new Error(error);
+  return header.format;
 }
 
 /**
@@ -297,6 +300,7 @@ async function* splitLines(input: Readable): AsyncIterable<string> {
 
 /** The result of the verification pass over the file. */
 interface Summary {
+  readonly format: number;
   readonly entries: number;
   readonly entriesByTable: ReadonlyMap<string, number>;
 }
@@ -347,13 +351,15 @@ export const importCommand: AdminCommand<ProcessDeps> = {
 async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Promise<Summary> {
   let entries = 0;
   const entriesByTable = new Map<string, number>();
-  await decodeExport(readFromStart(file), (entry) => {
+  const format = await decodeExport(readFromStart(file), (entry) => {
     const { name } = specOf(entry);
     entriesByTable.set(name, (entriesByTable.get(name) ?? 0) + 1);
     entries += 1;
     showProgress(`Verifying the file (entries so far: ${entries})`);
   });
-  return { entries, entriesByTable };
+  if (!isUpgradable(format) && oldTables.some(({ name }) => entriesByTable.has(name)))
+    throw new Error(corruptMessage);
+  return { format, entries, entriesByTable };
 }
 
 async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
@@ -370,7 +376,7 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
   const error = validateFormat(stored.value, "the target");
   if (error !== undefined) throw new Error(error);
 
-  const used: string[] = [];
+  const used = isUpgradable(stored.value) ? ["data of an older version"] : [];
   for (const spec of exportedTables) {
     const { entries } = await store.table(spec).usage();
     if (entries > 0) used.push(`${spec.name}: ${entries}`);
@@ -393,18 +399,26 @@ async function replaceData(
   const { clock, options, print, showProgress } = deps;
   const { tombstones } = await readErasureRecords(deps.store);
   const store = createFilteredStore(deps.store, tombstones);
+  const replaced = await readFormat(store);
   await markFormat(store, "importing");
+  // Opening a table of an older format would create its bucket in NATS.
+  if (options.nats.length === 0 || (replaced.ok && isUpgradable(replaced.value)))
+    await deleteOldEntries(store);
   await deleteReplacedEntries(deps);
 
+  const converter = isUpgradable(summary.format) ? createConverter(msOf(clock.nowNs())) : undefined;
   let [done, expired] = [0, 0];
   const overflow: string[] = [];
   const put = async (entry: ExportedEntry): Promise<void> => {
     const spec = specOf(entry);
     const nowMs = msOf(clock.nowNs());
     const isRetained = retainedTables.includes(spec);
-    if (entry.writtenMs + spec.ttlMs <= nowMs) expired += 1;
-    else if (!isRetained || (await readIntact(store, spec, entry.key)) === undefined) {
-      const writtenMs = Math.min(entry.writtenMs, nowMs);
+    const writtenMs = Math.min(entry.writtenMs, nowMs);
+    if (writtenMs + spec.ttlMs <= nowMs) expired += 1;
+    else if (
+      !converter?.take(spec, { ...entry, writtenMs }) &&
+      (!isRetained || (await readIntact(store, spec, entry.key)) === undefined)
+    ) {
       const value = spec === tables.mailboxes ? markMailboxRestored(entry.value) : entry.value;
       const result = await store.table(spec).put(entry.key, value, writtenMs);
       // An export from a running server also contains entries that were deleted during the export,
@@ -425,6 +439,7 @@ async function replaceData(
     batch.push(entry) < concurrency ? undefined : flush(),
   );
   await flush();
+  await converter?.write(store);
 
   if (options.soulsFile) await updateSoulsFile(store, options.soulsFile);
   await markFormat(store, currentFormat);
@@ -463,7 +478,7 @@ async function markFormat(store: Store, version: StoredFormat): Promise<void> {
 }
 
 function specOf({ table }: ExportedEntry) {
-  const spec = exportedTables.find(({ name }) => name === table);
+  const spec = [...exportedTables, ...oldTables].find(({ name }) => name === table);
   if (spec !== undefined) return spec;
   throw new Error(`the file is damaged or from a newer version: the table "${table}" is unknown`);
 }

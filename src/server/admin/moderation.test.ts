@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
+import { reserveName, storeAppearance } from "../../../tests/support/name-rows.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { unwrapOrThrow } from "../../relay/base/startup.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
@@ -32,7 +33,7 @@ function start() {
 
 test("a name is blocked and unblocked together with its key, on running servers and on those that start later", async () => {
   const { store, run, startServer } = start();
-  await store.table(tables.names).put("eve", utf8(key));
+  await reserveName(store, createVirtualClock(), "eve", key);
   const running = await startServer();
   expect(await run(blockCommand, "eve")).toBe(`Blocked eve.\nBlocked ${key} (the key of eve).`);
   const servers = [running, await startServer()];
@@ -75,22 +76,7 @@ test("a name that looks like an address or an option is never mistaken for one",
 
 test("a name that is known only from a newspaper is blocked without the newspaper's unproven key", async () => {
   const { store, run } = start();
-  const appearance = {
-    name: "eve",
-    id: "",
-    publicKey: key,
-    flair: "",
-    trend: "",
-    trendEmoji: "",
-    buzz: 0,
-  };
-  const personality = { agreeableness: 0, sociability: 0, chill: 0 };
-  const stored = JSON.stringify({
-    ...appearance,
-    personality,
-    aura: { primary: "", secondary: "" },
-  });
-  await store.table(tables.metLooks).put("eve", utf8(stored));
+  await storeAppearance(store, createVirtualClock(), "eve", key);
   expect(await run(blockCommand, "eve")).toMatch(/^Blocked eve.\nNo verified key is known/);
 });
 

@@ -17,9 +17,9 @@ import {
 } from "../access/block-target.ts";
 import { blocksChangedSubject, unknownNameNotice } from "../access/blocklist.ts";
 import { type AbuseReport, abuseReportSchema } from "../api/abuse-reports.ts";
-import { readAppearance } from "../store/records.ts";
+import { ownerIn } from "../store/name-row.ts";
+import { openNameRows } from "../store/name-rows.ts";
 import { decodeJson, encodeJson, type Table } from "../store/store.ts";
-import { createOwnerLookUp } from "../store/stored-signers.ts";
 import { tables } from "../store/tables.ts";
 import { type AdminCommand, formatDate } from "./command.ts";
 
@@ -130,7 +130,8 @@ export const blockCommand: AdminCommand = {
     const [target, atMs] = [parsed.value, msOf(clock.nowNs())];
     const isName = classifyTarget(target) === "name";
     const name = withoutNamePrefix(target);
-    const key = isName ? await createOwnerLookUp(store, clock)(name) : undefined;
+    const row = isName ? await openNameRows({ store, clock }).read(name) : undefined;
+    const key = row && ownerIn(row);
     const blocks: StoredBlock[] = [{ target, atMs }];
     if (key !== undefined) blocks.push({ target: key, atMs, keyOf: target });
     for (const block of blocks) {
@@ -142,7 +143,7 @@ export const blockCommand: AdminCommand = {
     }
     if (isName && key === undefined)
       print(
-        (await readAppearance(store, name)) === undefined
+        row?.key === undefined
           ? unknownNameNotice
           : "No verified key is known for this name, so only the name is blocked.",
       );

@@ -160,13 +160,13 @@ test("the remaining entries of a truncated file are saved", async () => {
 test("the writes in the log of a crashed server are saved, and the log is kept", async () => {
   const { run, open, paths, damage, readKept } = await setUp();
   const store = await open();
-  await store.table(tables.names).put("alice", bytesOf("recent"));
+  await store.table(tables.naras).put("alice", bytesOf("recent"));
   const [bytes, log] = [fs.readFileSync(paths.database), fs.readFileSync(paths.log)];
   await store.close();
   damage(() => zeroLeaf(bytes));
   fs.writeFileSync(paths.log, log);
   expect(await run("repair")).toEqual(lossError);
-  expect(await (await open()).table(tables.names).get("alice")).toEqual(bytesOf("recent"));
+  expect(await (await open()).table(tables.naras).get("alice")).toEqual(bytesOf("recent"));
   expect([readKept(".db").equals(bytes), readKept(".db-wal").equals(log)]).toEqual([true, true]);
 });
 

@@ -41,7 +41,7 @@ test("the summary counts users, activity and reports, without expired entries", 
 });
 
 test("residents, which have a village like everybody, do not count as active", async () => {
-  const folder = await folderWith([tables.homes, Array(7).fill(0)]);
+  const folder = await folderWith([tables.naras, Array(7).fill(0)]);
   expect(await statusOf(folder)).toMatch(/^active +0 in the last 24 hours$/m);
 });
 

@@ -35,7 +35,10 @@ const requestStatus = (bus: AdminDeps["bus"]) =>
   bus.request(subject, new Uint8Array(), limits.connection.deadlineMs);
 
 /** Returns whether any server is using the data. A server that times out counts as running. */
-export async function isServerRunning({ store, bus }: AdminDeps): Promise<boolean> {
+export async function isServerRunning({
+  store,
+  bus,
+}: Pick<AdminDeps, "store" | "bus">): Promise<boolean> {
   const response = await requestStatus(bus);
   return response.ok || response.error !== "no-responders" || hasLiveLease(store);
 }

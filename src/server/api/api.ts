@@ -45,7 +45,7 @@ export interface ApiDeps
   extends LookUpDeps,
     Omit<MailDeps, "notifications" | "renewRegistration">,
     Pick<AbuseReportDeps, "crypto" | "log">,
-    Pick<RegistrarDeps, "villageOf"> {
+    Pick<RegistrarDeps, "rows"> {
   readonly bus: Bus;
   readonly clock: Clock;
   readonly metrics: Metrics;

@@ -1,8 +1,7 @@
 /**
  * Registers naras that have a mailbox or synced data. A registration reserves the nara's name and
  * village for a year after its last visit. Ordinary reservations expire much sooner
- * (store/stored-names.ts, villages/villages.ts). Renewing a registration also renews the TTL of the
- * nara's synced data.
+ * (store/name-row.ts). Renewing a registration also renews the TTL of the nara's synced data.
  *
  * A nara is registered before its data is accepted. Otherwise its name could expire while its data
  * remains, and neither its user nor an erasure would reach that data.
@@ -15,14 +14,9 @@ import type { NameRegistry } from "../../relay/base/name-registry.ts";
 import { limits } from "../base/limits.ts";
 import { type DailyQuota, growthOf, type QuotaTable } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import { readRegistration, registrationSchema } from "../store/records.ts";
-import {
-  compareAndSwap,
-  decodeEntry,
-  encodeJson,
-  type Store,
-  type WriteResult,
-} from "../store/store.ts";
+import { lasts, register as registerIn } from "../store/name-row.ts";
+import type { NameRows } from "../store/name-rows.ts";
+import { encodeJson, type Store, type WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import type { ApiCaller, RenewRegistration, SetAsideDeps } from "./handler.ts";
 import { listSegments, renewSegments } from "./sync.ts";
@@ -30,7 +24,7 @@ import { listSegments, renewSegments } from "./sync.ts";
 export interface RegistrarDeps extends SetAsideDeps, Pick<NameRegistry, "ownerOf"> {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
-  villageOf(name: string): Promise<number | undefined>;
+  readonly rows: NameRows;
 }
 
 export interface Registrar {
@@ -50,27 +44,34 @@ const longLivedTables: readonly QuotaTable[] = [
 ];
 
 export function createRegistrar(deps: RegistrarDeps): Registrar {
-  const { store, clock, villageOf, ownerOf } = deps;
-  const table = store.table(tables.registrations);
+  const { store, clock, rows, ownerOf } = deps;
+  const slots = store.table(tables.registrations);
   const wrappedCallers = new WeakMap<ApiCaller, ApiCaller>();
   const renewing = new Set<string>();
   /** When each connection's renewal is next due, so that most requests need not check it. */
   const dueAtMs = new WeakMap<ApiCaller, number>();
 
-  async function register({ name, key, quota }: ApiCaller): Promise<WriteResult> {
-    const isRegistered = async () => (await readRegistration(store, name))?.key === key;
-    if (await isRegistered()) return "stored";
+  async function storeTerm({ name, key }: ApiCaller, dueMs: number): Promise<WriteResult> {
+    const row = await rows.update(name, (current, nowMs) => registerIn(current, key, dueMs, nowMs));
+    if (typeof row === "string") return row;
+    return row.key === key ? "stored" : "failed";
+  }
+
+  async function register(caller: ApiCaller): Promise<WriteResult> {
+    const { name, key, quota } = caller;
+    const row = await rows.read(name);
+    if (row.key === key && lasts(row, "registered")) return "stored";
     // A tunnel can outlast its reservation.
     if ((await ownerOf(name)) !== key) return "failed";
     // If the key has older data from under another name, the first renewal is due at once.
     const older = await listSegments(store, key).catch(ignoreStoreError);
-    const renewedAtMs = msOf(clock.nowNs()) - (older?.length === 0 ? 0 : limits.api.renewalMs);
-    const value = encodeJson({ key, village: await villageOf(name), renewedAtMs });
-    const result = await quota.write("registrations", growthOf(undefined, value), () =>
-      table.create(name, value),
+    const dueMs = msOf(clock.nowNs()) + (older?.length === 0 ? limits.api.renewalMs : 0);
+    const slot = encodeJson({ key });
+    const result = await quota.write("registrations", growthOf(undefined, slot), () =>
+      slots.create(name, slot),
     );
-    // A concurrent request of the same nara may have been faster.
-    return result === "stored" || (await isRegistered()) ? "stored" : result;
+    // A concurrent or interrupted request may have taken the slot.
+    return result === "stored" || (await slots.get(name)) ? storeTerm(caller, dueMs) : result;
   }
 
   /** Renews a registration if it is due. Resolves with the next due time, or undefined on failure. */
@@ -78,17 +79,14 @@ export function createRegistrar(deps: RegistrarDeps): Registrar {
     if ((await register(caller)) !== "stored") return undefined;
     const { name, key } = caller;
     const nowMs = msOf(clock.nowNs());
-    const stored = await table.get(name);
-    const previous = decodeEntry(tables.registrations, registrationSchema, stored);
-    if (previous && nowMs < previous.renewedAtMs + limits.api.renewalMs)
-      return previous.renewedAtMs + limits.api.renewalMs;
-    const village = (await villageOf(name)) ?? previous?.village;
+    const { renewalDueMs = nowMs } = await rows.read(name);
+    if (nowMs < renewalDueMs) return renewalDueMs;
     // A segment that fails twice may be damaged for good, and must not cost the user their name.
     // The registration is renewed anyway, but is due again in a day.
     const isComplete = (await renewSegments(deps, key)) || (await renewSegments(deps, key));
     const nextDueMs = nowMs + (isComplete ? limits.api.renewalMs : dayMs);
-    const value = encodeJson({ key, village, renewedAtMs: nextDueMs - limits.api.renewalMs });
-    return (await compareAndSwap(table, name, stored, value)) === "stored" ? nextDueMs : undefined;
+    if ((await slots.put(name, encodeJson({ key }))) === "failed") return undefined;
+    return (await storeTerm(caller, nextDueMs)) === "stored" ? nextDueMs : undefined;
   }
 
   const registeringQuota = (caller: ApiCaller): DailyQuota => ({

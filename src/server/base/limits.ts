@@ -66,6 +66,15 @@ export const limits = {
     /** Abuse reports. */
     reports: { entries: 100, bytes: 512 * kb },
   },
+  /** The row that the store has for each name. */
+  names: {
+    /** Interval at which the expired parts of all rows are deleted. Reads omit them at once. */
+    pruneIntervalMs: 6 * 60 * minuteMs,
+    /** Maximum size of a stored appearance, with its key and nickname. */
+    appearanceBytes: 1500,
+    /** Usage of the table from which only registered naras get a first appearance. */
+    appearanceShare: 0.5,
+  },
   /** The server API, which pages use for mail, sync and look-ups. */
   api: {
     /** Concurrent requests per client IP. Further requests are queued, and count towards its memory limit. */

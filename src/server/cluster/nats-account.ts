@@ -59,6 +59,7 @@ const weights = new Map([
   [tables.mail.name, 8],
   [tables.backup.name, 8],
   [tables.stashes.name, 4],
+  [tables.naras.name, 3],
 ]);
 /** The weight of the storage that is left unallocated, for tables that later releases add. */
 const spareWeight = 4;
@@ -115,7 +116,7 @@ async function findDeniedSubject(nats: NatsConnection) {
     ...busSubjects,
     "$JS.API.INFO",
     ...["INFO", "CREATE", "UPDATE", "MSG.GET", "MSG.DELETE"].map(
-      (operation) => `$JS.API.STREAM.${operation}.${streamOf(tables.names)}`,
+      (operation) => `$JS.API.STREAM.${operation}.${streamOf(tables.naras)}`,
     ),
     ...Object.values(tables).map((spec) => `${subjectPrefixOf(spec)}probe`),
   ];

@@ -292,9 +292,9 @@ function openTable(
     }
   }
 
-  async function remove(key: string): Promise<boolean> {
+  async function remove(key: string, expected?: Uint8Array): Promise<boolean> {
     const entry = await read(key);
-    if (entry === null) return false;
+    if (entry === null || (expected && Buffer.compare(entry.data, expected) !== 0)) return false;
     let attempts = 0;
     const isDeleted = await withRetries(({ streams }) => {
       attempts += 1;
@@ -307,7 +307,7 @@ function openTable(
     });
     // If the message was already gone, another server may have replaced it. Or an earlier attempt
     // has deleted it, and the response was lost.
-    return isDeleted || (await remove(key)) || attempts > 1;
+    return isDeleted || (await remove(key, expected)) || attempts > 1;
   }
 
   async function list(prefix: string) {
@@ -374,7 +374,7 @@ function openTable(
     put: (key, value) => write(key, value, (copy) => publish(key, copy)),
     create: (key, value) => write(key, value, (copy) => publish(key, copy, 0)),
     replace: (key, expected, value) => write(key, value, (copy) => replace(key, expected, copy)),
-    delete: async (key) => (await onKey(key, 0, () => remove(key))) ?? false,
+    delete: async (key, expected) => (await onKey(key, 0, () => remove(key, expected))) ?? false,
     list: (prefix) => admit(0, () => list(prefix)),
     scan,
     usage: () => admit(0, () => withRetries(readUsage)),

@@ -8,10 +8,10 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { carriedKeyOf, decodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
-import { decodeSummary } from "../store/records.ts";
 import { listRecoveryIds } from "../store/recovery-index.ts";
 import { decodeJson, encodeJson, type Store, type Table } from "../store/store.ts";
 import { type TableId, tables } from "../store/tables.ts";
+import { decodeSummary } from "../store/village-state.ts";
 import type { ErasureTarget, NaraSet } from "./tombstones.ts";
 
 /**
@@ -57,18 +57,16 @@ const containsKey: ErasureRule["matchesKey"] = (key, naras) => key.split(" ").so
 
 /** The rule for each table. A string instead of a rule explains why the table needs none. */
 const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
-  // One key can own several names, so also match by the entry's value, which is the public key.
-  names: {
-    own: { label: "name reservation", find: byName, stage: "identity" },
+  naras: {
+    own: { label: "name, village and appearance", find: byName, stage: "identity" },
     matchesKey: isName,
-    redact: (value, naras) => (naras.hasKey(fromUtf8(value)) ? undefined : value),
+    redact: redactRow,
   },
   registrations: {
-    own: { label: "registration", find: byName, stage: "identity" },
+    own: { label: "registration", find: byName },
     matchesKey: isName,
-    redact: redactRegistration,
+    redact: redactRow,
   },
-  homes: { own: { label: "village assignment", find: byName }, matchesKey: isName },
   activeUsers: { own: { label: "connected in the last day", find: byName }, matchesKey: isName },
   segments: {
     own: { label: "synced data (encrypted)", find: byKeyPrefix },
@@ -98,16 +96,7 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   pushSubscriptions: { own: { label: "push subscriptions", find: byKey }, matchesKey: containsKey },
   pats: { own: { label: "uncollected pats", find: byKey }, matchesKey: containsKey },
   chaus: { own: { label: "last will", find: amongLastWills }, matchesKey: containsKey },
-  metLooks: {
-    own: { label: "appearance", find: byName },
-    matchesKey: isName,
-    redact: (value, naras) => redactGuests(value, naras) ?? redactAppearance(value, naras),
-  },
-  embeddedLooks: {
-    own: { label: "appearance, cached for embeds", find: byName },
-    matchesKey: isName,
-    redact: redactAppearance,
-  },
+  guests: { redact: redactGuests },
   backup: { redact: redactBackup },
   villageBackups: { redact: redactBackup },
   stashes: { matchesKey: containsKey, redact: redactStash },
@@ -133,9 +122,20 @@ export const tablesWithRules = (Object.keys(tables) as TableId[]).flatMap((table
 export const applyRule = (rule: ErasureRule, key: string, value: Uint8Array, naras: NaraSet) =>
   rule.matchesKey?.(key, naras) ? undefined : rule.redact ? rule.redact(value, naras) : value;
 
-function redactRegistration(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
-  const key = decodeJson(v.object({ key: v.string() }), value)?.key;
-  return key !== undefined && naras.hasKey(key) ? undefined : value;
+const rowSchema = v.looseObject({
+  key: v.string(),
+  appearance: v.optional(v.looseObject({ trend: v.string() })),
+});
+
+/**
+ * Deletes the entries of an erased key, which can own several names. Other naras may follow a trend
+ * (a fashion) that is named after an erased nara. That trend is cleared from their appearances.
+ */
+function redactRow(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
+  const row = decodeJson(rowSchema, value);
+  if (row && naras.hasKey(row.key)) return undefined;
+  if (!row?.appearance?.trend || !naras.hasName(founderOf(row.appearance.trend))) return value;
+  return encodeJson({ ...row, appearance: { ...row.appearance, trend: "", trendEmoji: "" } });
 }
 
 function redactRecovery(value: Uint8Array, naras: NaraSet): Uint8Array {
@@ -158,24 +158,6 @@ function redactMailbox(value: Uint8Array, naras: NaraSet): Uint8Array {
   return isRedacted ? utf8(json) : value;
 }
 
-const appearanceSchema = v.looseObject({
-  name: v.string(),
-  publicKey: v.string(),
-  trend: v.string(),
-});
-
-/**
- * Deletes an erased nara's appearance (the data needed to draw it). Other naras may follow a trend
- * (a fashion) that is named after the erased nara. That trend is cleared from their appearances.
- */
-function redactAppearance(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
-  const appearance = decodeJson(appearanceSchema, value);
-  if (appearance === undefined) return value;
-  if (naras.hasName(appearance.name) || naras.hasKey(appearance.publicKey)) return undefined;
-  const followsTrend = appearance.trend !== "" && naras.hasName(founderOf(appearance.trend));
-  return followsTrend ? encodeJson({ ...appearance, trend: "", trendEmoji: "" }) : value;
-}
-
 /** Deletes the note that a resident holds for an erased nara (residents/stored-notes.ts). */
 function redactStash(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
   const owner = decodeJson(v.object({ name: v.string(), publicKey: v.string() }), value);
@@ -185,13 +167,11 @@ function redactStash(value: Uint8Array, naras: NaraSet): Uint8Array | undefined 
 const guestsSchema = v.object({ guests: v.array(v.looseObject({ publicKey: v.string() })) });
 
 /**
- * Removes erased naras from the recent guests of a website (residents/recent-guests.ts). Returns
- * undefined for any other entry. Only keys count, because the tombstone of a name does not apply to
- * guests.
+ * Removes erased naras from the recent guests of a website (residents/recent-guests.ts). Only keys
+ * count, because the tombstone of a name does not apply to guests.
  */
-function redactGuests(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
-  const all = decodeJson(guestsSchema, value)?.guests;
-  if (all === undefined) return undefined;
+function redactGuests(value: Uint8Array, naras: NaraSet): Uint8Array {
+  const all = decodeJson(guestsSchema, value)?.guests ?? [];
   const guests = all.filter(({ publicKey }) => !naras.hasKey(publicKey));
   return guests.length === all.length ? value : encodeJson({ guests });
 }

@@ -1,21 +1,23 @@
 import { expect, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { utf8 } from "../../nara/codec/utf8.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
+import { openNameRows } from "../store/name-rows.ts";
 import { type Store, StoreError } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import { createAppearanceLookUps, type QueriedResident } from "./appearances.ts";
+import { createAppearanceLookUps } from "./appearances.ts";
+import type { QueriedResident } from "./resident-knowledge.ts";
 
 const newStore = () => createMemoryStore(createVirtualClock());
 
-const depsWith = (store: Store) => ({
-  store,
+const depsWith = (store: Store, clock = createVirtualClock()) => ({
+  rows: openNameRows({ store, clock }),
+  clock,
   bus: createMemoryBus(),
   assignments: { assignedVillageOf: async (name: string) => (name === "dora" ? 2 : undefined) },
   blocklist: { hasNara: () => false },
@@ -162,13 +164,29 @@ test("a stored nickname reaches the nara's own village, but no embed", async () 
   expect(JSON.stringify(await known.find("carol"))).not.toContain("Caro");
 });
 
-test("an appearance that an earlier build has stored without a nickname is served", async () => {
-  const { store, known, status } = await afterRestart();
-  const { id, publicKey, aura, personality, flair } = status;
-  const looks = { name: "carol", id, publicKey, aura, personality, flair };
-  const entry = JSON.stringify({ ...looks, trend: "", trendEmoji: "", buzz: 0 });
-  await store.table(tables.metLooks).put("carol", utf8(entry));
-  expect(await known.findAppearances(["carol"])).toEqual([{ ...looks, nickname: "" }]);
+test.each(["name", "key"])("a nara whose %s is blocked is unknown to every lookup", async (by) => {
+  const network = createNetwork();
+  const blocked = new Set<string>();
+  const blocklist = { hasNara: (...any: string[]) => any.some((entry) => blocked.has(entry)) };
+  const known = createAppearanceLookUps({ ...depsWith(newStore()), blocklist });
+  const village = known.serveVillage(1, []);
+  village.add(network.join("alice"));
+  const [bob, otter] = [network.join("bob"), network.join("calm-otter-123")];
+  await network.clock.advance(600_000);
+  await Promise.all([bob.tease(otter.name), network.clock.advance(10_000)]);
+  await village.write();
+  const traces = async () =>
+    [
+      await known.find(otter.name),
+      await known.lookUp(otter.name),
+      await known.lookUp("bob"),
+      await village.findAppearances([otter.name]),
+    ].filter((found) => JSON.stringify(found ?? null).includes(otter.name));
+  expect(await traces()).toHaveLength(4);
+  blocked.add(by === "name" ? otter.name : otter.status().publicKey);
+  expect(await traces()).toEqual([]);
+  village.stop();
+  expect(await traces()).toEqual([]);
 });
 
 test("a stored appearance is served only for its key, and a failed read is not an empty result", async () => {
@@ -179,9 +197,7 @@ test("a stored appearance is served only for its key, and a failed read is not a
     status: { ...met.status, publicKey: "other" },
   });
   expect(await known.findAppearances(["carol"])).toEqual([]);
-  vi.spyOn(store, "table").mockImplementation(() => {
-    throw new StoreError("down");
-  });
+  vi.spyOn(store.table(tables.naras), "get").mockRejectedValue(new StoreError("down"));
   expect(await known.findAppearances(["carol"])).toBeUndefined();
 });
 

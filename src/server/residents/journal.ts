@@ -13,8 +13,8 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { decodeSyncEvent, encodeSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Acquaintance } from "../../nara/trust/acquaintances.ts";
 import { chunkBytes } from "../store/chunked-list.ts";
-import { decodeSummary, encodeSummary } from "../store/records.ts";
 import type { Table } from "../store/store.ts";
+import { decodeSummary, encodeSummary } from "../store/village-state.ts";
 
 export interface JournalContent {
   /** Oldest first. */

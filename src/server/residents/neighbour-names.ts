@@ -17,7 +17,7 @@ import type { NameRegistry } from "../../relay/base/name-registry.ts";
 import { limits } from "../base/limits.ts";
 import { createDailyQuota } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import { tables } from "../store/tables.ts";
+import { termsMs } from "../store/name-row.ts";
 
 export interface NeighbourNamesDeps {
   readonly clock: Clock;
@@ -61,7 +61,7 @@ export function claimNeighbourNames({ clock, names, broker }: NeighbourNamesDeps
   }
 
   function claimAll(resident: Witness): void {
-    const sinceS = (msOf(clock.nowNs()) - tables.names.ttlMs) / 1000;
+    const sinceS = (msOf(clock.nowNs()) - termsMs.used) / 1000;
     for (const neighbour of resident.neighbours()) {
       if (isOnline(neighbour)) claim(resident, neighbour.name, "renew");
       else if (neighbour.life.lastSeenS > sinceS) claim(resident, neighbour.name, "if-free");

@@ -15,7 +15,7 @@
  *   (future-state.ts).
  * - A run without a plugin does not lose that plugin's events.
  * - The signer of an event is stored before or with the event, which reserves its name
- *   (stored-signers.ts).
+ *   (signer-names.ts).
  */
 
 import pLimit from "p-limit";
@@ -47,11 +47,12 @@ import {
 import type { NameOwner } from "../../relay/base/name-registry.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { createChunkedList } from "../store/chunked-list.ts";
-import { ignoreStoreError, onStoreError, retryOnStoreError } from "../store/failures.ts";
-import { decodeSummary, encodeSummary } from "../store/records.ts";
+import { ignoreStoreError, retryOnStoreError } from "../store/failures.ts";
+import type { NameRow } from "../store/name-row.ts";
+import type { NameRows } from "../store/name-rows.ts";
 import type { Store, Table, WriteResult } from "../store/store.ts";
-import { locateBackup, openSignerList } from "../store/stored-signers.ts";
 import { tables } from "../store/tables.ts";
+import { decodeSummary, encodeSummary, locateBackup } from "../store/village-state.ts";
 import {
   clampLife,
   type FutureState,
@@ -61,6 +62,7 @@ import {
   withStoredTimes,
 } from "./future-state.ts";
 import { openJournal } from "./journal.ts";
+import { openSignerNames } from "./signer-names.ts";
 import { openNoteArchive } from "./stored-notes.ts";
 
 type SavedResident = Pick<Nara, "name" | "runtime" | "useEventStorage"> & EventArchive;
@@ -72,6 +74,7 @@ export interface ResidentStateDeps {
    */
   readonly isInCluster?: boolean;
   readonly store: Store;
+  readonly rows: NameRows;
   /** Defaults to the first village. */
   readonly village?: number;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "after" | "yieldToEventLoop">;
@@ -95,6 +98,8 @@ export interface ResidentState {
    * @param residents the residents that have started
    */
   write(residents: readonly SavedResident[]): Promise<void>;
+  /** Releases a name that a crash has left reserved, although its events are gone. */
+  reviewName(name: string, row: NameRow): NameRow;
   /**
    * Stops all retries and writes, including one in progress. Call it after the last write, or
    * when another server has taken over the village.
@@ -165,7 +170,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     },
   });
 
-  const signerList = openSignerList({ table, prefix }, { ...deps, village });
+  const signerNames = openSignerNames({ ...deps, village });
 
   const isResident = (name: string): boolean => keys.some((key) => key.name === name);
   /**
@@ -282,7 +287,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     const signers = signersOf([...events, ...future.events], await summaries);
     const authors = signersOf(journalled.filter(isServiceEvent), []);
     journalled = [];
-    await retryOnStoreError(clock, () => signerList.restore(signers, authors), signal);
+    await retryOnStoreError(clock, () => signerNames.restore(signers, authors), signal);
     unrestored = events;
   });
   /** The residents whose keys and lives are restored, and those that also have their events. */
@@ -355,11 +360,11 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     return withStoredTimes(medianEntries(entries), future.summaries);
   };
 
-  const writeSigners = (events: readonly SyncEvent[], known: readonly Acquaintance[]) => {
-    const authors = events.flatMap(({ kind, emitter }) => (kind === "service" ? emitter : []));
-    return signerList
-      .write(signersOf(events, known), new Set(authors))
-      .catch(onStoreError(() => false));
+  const writeEvents = async (events: readonly SyncEvent[], known: readonly Acquaintance[]) => {
+    const signers = signersOf(events, known);
+    const isWritten = (await signerNames.hold(signers)) && (await eventList.write(events));
+    if (isWritten && !signal.aborted) await signerNames.keepOnly(signers);
+    return isWritten;
   };
 
   /** Resolves with whether the events have been written. */
@@ -376,8 +381,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     const merged = await mergedSummaries(residents);
     const isWritten =
       (await summaryList.write(merged)) &&
-      (shared === undefined ||
-        ((await writeSigners(shared, merged)) && (await eventList.write(shared))));
+      (shared === undefined || (await writeEvents(shared, merged)));
     if (!isWritten) log("error", "the residents' state cannot be written");
     if (!isWritten || shared === undefined) return false;
     await emptyJournal().catch(ignoreStoreError);
@@ -421,6 +425,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     async write(residents: readonly SavedResident[]): Promise<void> {
       await writeMutex(() => write([...residents]));
     },
+    reviewName: signerNames.review,
     abandon() {
       abandoned.abort();
     },

@@ -2,8 +2,7 @@
  * Remembers the recent guests of each website, so that they can sleep in its village
  * (docs/explanation/embedding.md).
  *
- * A website has one entry in the table `metLooks`, under the key `website HASH`. No name contains a
- * space, so it cannot collide with a nara's entry. The value is `{ guests }`, from which
+ * A website has one entry in the table `guests`. The value is `{ guests }`, from which
  * erasure/rules.ts removes erased naras.
  *
  * Regulars and passers-by have separate capacities. A passer-by therefore never displaces a
@@ -24,7 +23,7 @@ import type { Warn } from "../../relay/base/context.ts";
 import { minuteMs } from "../../relay/base/limits.ts";
 import { limits } from "../base/limits.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import { readAppearance } from "../store/records.ts";
+import type { NameRows } from "../store/name-rows.ts";
 import { compareAndSwap, decodeJson, encodeJson, type Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 
@@ -50,6 +49,7 @@ export type SeenNara = Pick<Neighbour, "name" | "status" | "life">;
 export interface RecentGuestsDeps {
   /** The store that hides erased naras. */
   readonly store: Store;
+  readonly rows: Pick<NameRows, "read">;
   readonly clock: Pick<Clock, "after" | "nowNs">;
   readonly blocklist: Pick<Blocklist, "hasNara">;
   readonly warn: Warn;
@@ -63,19 +63,19 @@ const guestSchema = v.object({
 const entrySchema = v.object({ guests: validItemsOf(guestSchema) });
 type StoredGuest = v.InferOutput<typeof guestSchema>;
 
-const keyPrefix = "website ";
 /** The name is hashed, because a client chooses it, and it may be longer than a key. */
-const keyOf = (website: string): string => keyPrefix + sha256Hex(website);
+const keyOf = (website: string): string => `website ${sha256Hex(website)}`;
 
 const pruneIntervalMs = 60 * minuteMs;
 
 export function openRecentGuests({
   store,
+  rows,
   clock,
   blocklist,
   warn,
 }: RecentGuestsDeps): RecentGuests {
-  const table = store.table(tables.metLooks);
+  const table = store.table(tables.guests);
   const nowMs = (): number => msOf(clock.nowNs());
   /** The table is a cache, so a damaged entry counts as empty, and the next write replaces it. */
   const decode = (stored: Uint8Array | undefined): readonly StoredGuest[] =>
@@ -96,15 +96,9 @@ export function openRecentGuests({
   };
 
   /** A guest that its reader has kept lives in one of the server's own villages from then on. */
-  const isAdopted = async ({ name, publicKey }: StoredGuest): Promise<boolean> =>
-    (await readAppearance(store, name))?.publicKey === publicKey;
-
-  /** The limit protects the rest of the table, because anybody can open any website's village. */
-  const hasCapacity = async (): Promise<boolean> => {
-    const isFull = (await table.list(keyPrefix)).length >= limits.website.remembered;
-    const advice = "Use `--embed-on URL` to restrict which websites may have a village.";
-    if (isFull) warn("plaza", `the recent guests of further websites are not stored. ${advice}`);
-    return !isFull;
+  const isAdopted = async ({ name, publicKey }: StoredGuest): Promise<boolean> => {
+    const { key, appearance } = await rows.read(name);
+    return key === publicKey && appearance !== undefined;
   };
 
   const update = async (key: string, seen: readonly StoredGuest[]): Promise<void> => {
@@ -113,14 +107,18 @@ export function openRecentGuests({
     const value = encodeJson({ guests });
     if (guests.length === 0) {
       if (stored) await table.delete(key);
-    } else if (stored ? Buffer.compare(stored, value) !== 0 : await hasCapacity())
-      await compareAndSwap(table, key, stored, value);
+      return;
+    }
+    if (stored && Buffer.compare(stored, value) === 0) return;
+    const advice = "Use `--embed-on URL` to restrict which websites may have a village.";
+    if ((await compareAndSwap(table, key, stored, value)) === "full")
+      warn("plaza", `the recent guests of further websites are not stored. ${advice}`);
   };
 
-  /** Guests expire long before the table's entries do, so they have to be deleted explicitly. */
+  /** Later guests keep a website's entry alive, so earlier ones have to be deleted explicitly. */
   const prune = async (): Promise<void> => {
     cancelPrune = clock.after(pruneIntervalMs, prune);
-    for (const key of (await table.list(keyPrefix).catch(ignoreStoreError)) ?? [])
+    for (const key of (await table.list("").catch(ignoreStoreError)) ?? [])
       await update(key, []).catch(ignoreStoreError);
   };
   let cancelPrune = clock.after(minuteMs, prune);

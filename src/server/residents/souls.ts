@@ -17,9 +17,9 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { lockFile } from "../base/file-system.ts";
 import { defaultResidents } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
-import { openVillageSouls } from "../store/records.ts";
 import { readSoulsFile, writeSoulsFile } from "../store/souls-file.ts";
 import { type Store, StoreError } from "../store/store.ts";
+import { openVillageSouls } from "../store/stored-souls.ts";
 
 export interface SoulsDeps {
   readonly store: Store;

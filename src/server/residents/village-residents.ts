@@ -36,6 +36,7 @@ import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Options } from "../options/options.ts";
 import { storeBackoff } from "../store/failures.ts";
+import { type NameRows, schedulePruning } from "../store/name-rows.ts";
 import { type Store, StoreError } from "../store/store.ts";
 import type { VillageId } from "../villages/village-plaza.ts";
 import type { VillageAssignments, VillageResidents } from "../villages/villages.ts";
@@ -59,6 +60,7 @@ import { soulsOfVillage } from "./souls.ts";
 export interface VillageResidentsDeps extends ServerContext {
   readonly options: Options;
   readonly store: Store;
+  readonly rows: NameRows;
   /** The identities of the first village's residents. */
   readonly identities: readonly Identity[];
   readonly assignments: Pick<VillageAssignments, "storeAssignment">;
@@ -276,6 +278,8 @@ function runVillage(
   });
   const writeState = () => Promise.all([lookUps.write(), storedState?.write(residents.joined())]);
   const tasks: Cancel[] = [scheduleWrites(deps.clock, writeState), welcome.stop];
+  // One server hosts the first village at any time, so it prunes for the whole cluster.
+  if (village === firstVillage) schedulePruning(deps, lifetime.signal, storedState?.reviewName);
   if (neighbourNames) tasks.push(neighbourNames.stop);
   if (!options.passiveResidents) tasks.push(startDailyLife(entertainers, welcome));
   return {

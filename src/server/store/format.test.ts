@@ -10,7 +10,7 @@ import { tables } from "./tables.ts";
 const value = Uint8Array.of(1);
 
 test.for([
-  [currentFormat - 1, "older version"],
+  [2, "older version"],
   [currentFormat + 1, "newer version"],
 ] as const)("data in format %s is rejected, and none of it expires", async ([format, error]) => {
   const { open, clock } = createTemporaryDatabase();

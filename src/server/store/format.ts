@@ -1,6 +1,6 @@
 /**
- * The format version of the stored data and of exports. This release rejects data in any other
- * format, and leaves it unchanged.
+ * The format version of the stored data and of exports. This release upgrades format 3
+ * (upgrade-format.ts). It rejects data in any other format, and leaves it unchanged.
  *
  * Any change that an older server would misread must increment the version. The version also
  * decides which servers may share a cluster, so an incompatible change to the messages between
@@ -11,13 +11,16 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { Store } from "./store.ts";
 import { tables } from "./tables.ts";
 
-export const currentFormat = 3;
+export const currentFormat = 4;
 
 /**
- * The format version, or `importing` while the data is incomplete because an import is running or
- * was interrupted.
+ * The format version, or the step that is running or was interrupted, and has left the data
+ * incomplete.
  */
-export type StoredFormat = number | "importing";
+export type StoredFormat = number | "importing" | "upgrading";
+
+export const isUpgradable = (format: StoredFormat | undefined): boolean =>
+  format === 3 || format === "upgrading";
 
 export const formatKey = "format";
 
@@ -35,7 +38,7 @@ export async function readFormat(
   } catch (error) {
     return err(`the format version of the data cannot be read: ${errorMessage(error)}`);
   }
-  if (text === undefined || text === "importing") return ok(text);
+  if (text === undefined || text === "importing" || text === "upgrading") return ok(text);
   return /^\d+$/.test(text) ? ok(Number(text)) : err("the data has an unknown format");
 }
 
@@ -43,17 +46,17 @@ export const writeFormat = (store: Store, format: StoredFormat) =>
   store.table(tables.meta).put(formatKey, utf8(String(format)));
 
 /**
- * Returns an error message if this release cannot use data in the given format, otherwise
+ * Returns an error message if this release can neither use nor upgrade data in the given format, otherwise
  * undefined.
  */
 export function validateFormat(
   format: StoredFormat | undefined,
   subject = "the data",
 ): string | undefined {
-  if (format === undefined || format === currentFormat) return undefined;
-  if (format === "importing")
+  if (format === undefined || format === currentFormat || isUpgradable(format)) return undefined;
+  if (typeof format === "string")
     return "an import is running or was interrupted, so the data is incomplete. Wait for it, or run it again";
-  const formats = `it has format ${format}, and this version supports only format ${currentFormat}`;
+  const formats = `it has format ${format}, and this version has format ${currentFormat}`;
   return format > currentFormat
     ? `${subject} was written by a newer version of nara-tab: ${formats}. Update nara-tab`
     : `${subject} was written by an older version of nara-tab: ${formats}`;
@@ -74,6 +77,7 @@ export async function ensureFormat(store: Store): Promise<Result<void>> {
   const format = await readUsableFormat(store);
   if (!format.ok) return format;
   if (format.value === currentFormat) return ok(undefined);
+  if (format.value !== undefined) return err("the data has not been upgraded");
   const result = await store.table(tables.meta).create(formatKey, utf8(String(currentFormat)));
   if (result === "exists") return ensureFormat(store);
   return result === "stored"

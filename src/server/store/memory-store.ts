@@ -112,11 +112,12 @@ function createTable(
       const stored = read(key);
       return stored && Buffer.compare(stored, expected) === 0 ? write(key, value) : "exists";
     },
-    async delete(key) {
+    async delete(key, expected) {
       assertOpen();
-      const existed = read(key) !== undefined;
+      const stored = read(key);
+      if (stored && expected && Buffer.compare(stored, expected) !== 0) return false;
       remove(key);
-      return existed;
+      return stored !== undefined;
     },
     async list(prefix) {
       assertOpen();

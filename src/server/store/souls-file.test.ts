@@ -5,8 +5,8 @@ import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { createIdentity, mintIdentity } from "../../nara/identity/identity.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
-import { formatSouls, parseSouls } from "./records.ts";
 import { readSoulsFile, writeSoulsFile } from "./souls-file.ts";
+import { formatSouls, parseSouls } from "./stored-souls.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "nara-souls-file-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -8,7 +8,7 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { errorReason, readTextFile } from "../../relay/base/text-file.ts";
 import { replaceFile } from "../base/file-system.ts";
-import { formatSouls, parseSoulLines, type SoulLine, unboundMark } from "./records.ts";
+import { formatSouls, parseSoulLines, type SoulLine, unboundMark } from "./stored-souls.ts";
 
 /** Reads a souls file. A missing file yields an empty list. Errors name the file and the line. */
 export function readSoulsFile(file: string): Result<readonly Identity[]> {

@@ -75,7 +75,7 @@ test("expired entries are deleted from the file, however many there are", async 
 test("while another program holds the lock, reads work, and writes wait and finally fail", async () => {
   const { open, file, clock } = createTemporaryDatabase();
   const store = await open();
-  const table = store.table(tables.names);
+  const table = store.table(tables.naras);
   const other = openDatabase(file);
   onTestFinished(() => other.close());
 
@@ -101,7 +101,7 @@ test("while another program holds the lock, reads work, and writes wait and fina
 
 test("a read overtakes waiting writes only if they cannot change its result", async () => {
   const { open, file } = createTemporaryDatabase();
-  const table = (await open()).table(tables.names);
+  const table = (await open()).table(tables.naras);
   await table.put("alice", value);
   const other = openDatabase(file);
   onTestFinished(() => other.close());
@@ -187,12 +187,12 @@ test.for<[string, (table: Table) => Promise<unknown>]>([
   async ([, operate]) => {
     const { open, damage, file, clock } = createTemporaryDatabase();
     const before = await open();
-    await before.table(tables.names).put("alice", bytesOf("precious"));
+    await before.table(tables.naras).put("alice", bytesOf("precious"));
     await before.close();
     damage((bytes) => bytes.fill(0, pageBytes));
 
     const store = await open();
-    expect(await operate(store.table(tables.names)).catch(() => "failed")).toBe("failed");
+    expect(await operate(store.table(tables.naras)).catch(() => "failed")).toBe("failed");
     expect(store.outage()).toMatch(/is damaged \(database disk image.*nara-tab repair/);
     const content = textOf(file);
     await clock.advance(limits.hosting.expiryIntervalMs);
@@ -237,7 +237,7 @@ test("a reader defers scrubbing, the operator is warned once, and the store fini
 test("compacting removes the stale copies that scrubbing misses, and loses no concurrent write", async () => {
   const { open, file } = createTemporaryDatabase();
   const store = await open();
-  const table = store.table(tables.names);
+  const table = store.table(tables.naras);
   // Entries of different sizes in scattered order make SQLite rebalance its trees.
   const keys = Array.from({ length: 3000 }, (_, index) => {
     const hash = sha256Hex(`${index}`);
@@ -246,7 +246,7 @@ test("compacting removes the stale copies that scrubbing misses, and loses no co
     );
   });
   await Promise.all(keys.map((key) => table.put(key, value)));
-  await Promise.all(keys.filter((key) => key.includes("secret")).map(table.delete));
+  await Promise.all(keys.filter((key) => key.includes("secret")).map((key) => table.delete(key)));
   await store.scrub();
   expect(textOf(file).includes("secret")).toBe(true);
 

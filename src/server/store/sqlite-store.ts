@@ -235,9 +235,10 @@ function openTable(
     put: (key, value, writtenMs) => write(key, value, undefined, writtenMs),
     create: (key, value) => write(key, value, (stored) => stored === undefined),
     replace: (key, expected, value) => write(key, value, (stored) => isEqual(stored, expected)),
-    delete: (key) =>
+    delete: (key, expected) =>
       commit(key, {
         apply() {
+          if (expected && !isEqual(select(key), expected)) return false;
           const existed = selectRow(key) !== undefined;
           statements.delete.run(name, Buffer.from(key));
           return existed;

@@ -33,6 +33,13 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect(await table.get("alice")).toBeUndefined();
     });
 
+    test("a conditional deletion spares an entry that has changed", async () => {
+      const { table } = await open();
+      await table.put("alice", two);
+      expect([await table.delete("alice", one), await table.get("alice")]).toEqual([false, two]);
+      expect([await table.delete("alice", two), await table.list("")]).toEqual([true, []]);
+    });
+
     test("each table reports how full it is", async () => {
       const { store, table } = await open(4);
       for (const key of ["a", "b", "b", "c"]) await table.put(key, one);

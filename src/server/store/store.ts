@@ -59,8 +59,11 @@ export interface Table {
    * value differs or the entry is missing.
    */
   replace(key: string, expected: Uint8Array, value: Uint8Array): Promise<WriteResult>;
-  /** Deletes an entry, and returns whether it existed. Either way, it is gone. */
-  delete(key: string): Promise<boolean>;
+  /**
+   * Deletes an entry, and returns whether it existed. Either way, it is gone.
+   * @param expected makes it a compare-and-swap: an entry with another value stays, and gives false
+   */
+  delete(key: string, expected?: Uint8Array): Promise<boolean>;
   /**
    * Returns the keys that start with `prefix`, in any order. The lookup is indexed if `prefix`
    * contains a space or a slash, and otherwise scans all keys.

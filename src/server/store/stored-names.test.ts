@@ -5,13 +5,14 @@ import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createDailyQuota } from "./capacity.ts";
 import { createMemoryStore } from "./memory-store.ts";
-import { encodeJson, StoreError } from "./store.ts";
+import { register as registerIn } from "./name-row.ts";
+import { StoreError } from "./store.ts";
 import { createStoredNames } from "./stored-names.ts";
 import { tables } from "./tables.ts";
 
 const keyOf = (name: string): string => encodeBase64(utf8(name.padEnd(32)));
 const nara = (name: string, owner = name) => ({ name, publicKey: keyOf(owner) });
-const bothTables = ["names", "registrations"] as const;
+const bothTables = ["naras", "registrations"] as const;
 
 function start(dailyNames = 10) {
   const clock = createVirtualClock();
@@ -23,7 +24,7 @@ function start(dailyNames = 10) {
   });
   const claim = (name: string, owner = name) => names.claim(nara(name, owner), quota);
   const register = (name: string) =>
-    store.table(tables.registrations).put(name, encodeJson({ key: keyOf(name), renewedAtMs: 0 }));
+    names.rows.update(name, (row, nowMs) => registerIn(row, keyOf(name), nowMs, nowMs));
   return { clock, store, names, quota, claim, register };
 }
 
@@ -58,17 +59,17 @@ test.each(bothTables)(
   },
 );
 
-test.each(bothTables)("a failed read of %s grants no name", async (id) => {
+test("a failed read grants no name", async () => {
   const { store, claim, register } = start();
   await register("alice");
-  vi.spyOn(store.table(tables[id]), "get").mockRejectedValueOnce(new StoreError("EIO"));
+  vi.spyOn(store.table(tables.naras), "get").mockRejectedValueOnce(new StoreError("EIO"));
   expect(await claim("alice", "mallory")).toBe("failed");
   expect(await claim("alice", "mallory")).toBe("taken");
 });
 
-test.each(bothTables)("a damaged entry in %s is an error, not a free name", async (id) => {
+test("a damaged row is an error, not a free name", async () => {
   const { store, claim, names } = start();
-  await store.table(tables[id]).put("alice", utf8("{"));
+  await store.table(tables.naras).put("alice", utf8("{"));
   expect(await claim("alice", "mallory")).toBe("failed");
   await expect(names.ownerOf("alice")).rejects.toThrow(StoreError);
 });
@@ -90,4 +91,19 @@ test("one client IP cannot use up a small capacity, not even over many days", as
   };
   expect(await registerUntilRefused("eve")).toEqual([30, "quota"]);
   expect(await registerUntilRefused("bob")).toEqual([10, "full"]);
+});
+
+test("an owner is known and gets in while the renewal of its name waits for the store", async () => {
+  const { store, clock, claim, names } = start();
+  await claim("alice");
+  await clock.sleep({ days: 2 });
+  const [table, never] = [store.table(tables.naras), new Promise<never>(() => {})];
+  vi.spyOn(table, "replace").mockImplementation(() => {
+    vi.spyOn(table, "get").mockReturnValue(never);
+    return never;
+  });
+  await claim("alice");
+  await clock.settle();
+  expect(table.replace).toHaveBeenCalledOnce();
+  expect([await claim("alice"), await names.ownerOf("alice")]).toEqual(["granted", keyOf("alice")]);
 });

@@ -37,13 +37,11 @@ const perUser = (entries: number) => (maxUsers: number) =>
 const userDataMs = 365 * dayMs + limits.api.renewalMs;
 
 export const tables = {
-  /** Name reservations: the public key that owns each name. The TTL runs from the nara's last visit. */
-  names: { name: "names", ttlMs: 7 * dayMs, maxEntries: perUser(2) },
+  /** One row for each name: its key, village and appearance. Each part has a shorter term of its own (name-row.ts). */
+  naras: { name: "naras", ttlMs: 3660 * dayMs, maxEntries: perUser(5) },
   /** Names that have connected in the last day, for the metric of daily active users. */
   activeUsers: { name: "active-users", ttlMs: dayMs, maxEntries: perUser(2) },
-  /** Village assignments. The TTL runs from the nara's last visit. */
-  homes: { name: "homes", ttlMs: 90 * dayMs, maxEntries: perUser(2) },
-  /** Long-term reservations of name and village, for naras that have a mailbox or synced data. */
+  /** A slot for each nara that has a mailbox or synced data. It only counts users, for `--max-users`. */
   registrations: { name: "registrations", ttlMs: userDataMs, maxEntries: (users) => users },
   /** Encrypted segments of synced user data, up to 96 KB each and 256 per user. */
   segments: { name: "segments", ttlMs: userDataMs, maxEntries: perUser(8) },
@@ -55,10 +53,12 @@ export const tables = {
   recoveryIndex: { name: "recovery-index", ttlMs: userDataMs, maxEntries: perUser(2) },
   /** Tombstones: hashes of the names and public keys of erased naras. */
   erasures: { name: "erasures", ttlMs: userDataMs, maxEntries: perUser(2) },
-  /** The appearance and nickname of naras that residents have met, and the recent guests of each website. */
-  metLooks: { name: "met-looks", ttlMs: 90 * dayMs, maxEntries: perUser(1) },
-  /** The appearance of naras that a website has embedded. */
-  embeddedLooks: { name: "embedded-looks", ttlMs: 365 * dayMs, maxEntries: perUser(0.5) },
+  /** The recent guests of each website. */
+  guests: {
+    name: "guests",
+    ttlMs: limits.website.guestTtlMs,
+    maxEntries: limits.website.remembered,
+  },
   /** The souls of the residents of each village. */
   souls: { name: "souls", ttlMs: 3650 * dayMs, maxEntries: perUser(0.5) },
   /** Leases that decide which server runs the residents of a village. Another server takes over when one expires. */

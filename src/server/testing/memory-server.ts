@@ -49,7 +49,7 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     capabilities: new Set(allCapabilities),
     ownerOf: names.ownerOf,
     lookUp: unknown,
-    villageOf: unknown,
+    rows: names.rows,
     erasures: {
       hasKey: () => false,
       erase: (nara, quota) => eraseNara({ store, bus, clock }, nara, quota),

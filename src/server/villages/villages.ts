@@ -20,7 +20,6 @@
  * will is a signed chau that the server publishes for a nara that has disappeared.
  */
 
-import * as v from "valibot";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type ClientIp, limitMessages } from "../../relay/admission/client-ips.ts";
@@ -37,9 +36,9 @@ import { limits } from "../base/limits.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { onStoreError } from "../store/failures.ts";
-import { readRegistration } from "../store/records.ts";
-import { decodeEntry, encodeJson, type Store, type WriteResult } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { house } from "../store/name-row.ts";
+import type { NameRows } from "../store/name-rows.ts";
+import type { WriteResult } from "../store/store.ts";
 import {
   createVillagePlaza,
   labelOf,
@@ -421,26 +420,23 @@ export interface VillageAssignments {
 }
 
 export interface VillageAssignmentsDeps {
-  readonly store: Store;
+  readonly rows: NameRows;
   readonly villages: Pick<Villages, "seat" | "sizeOf">;
   /** The target number of naras per village. If undefined, all naras join the first village. */
   readonly villageSize: number | undefined;
 }
 
 export function createVillageAssignments({
-  store,
+  rows,
   villages,
   villageSize,
 }: VillageAssignmentsDeps): VillageAssignments {
-  const table = store.table(tables.homes);
-
-  const assignedVillageOf = async (name: string): Promise<number | undefined> => {
-    if (villageSize === undefined) return undefined;
-    const assigned = decodeEntry(tables.homes, v.number(), await table.get(name));
-    return assigned ?? (await readRegistration(store, name))?.village;
+  const assignedVillageOf = async (name: string): Promise<number | undefined> =>
+    villageSize === undefined ? undefined : (await rows.read(name)).village;
+  const storeAssignment = async (name: string, village: number): Promise<WriteResult> => {
+    const row = await rows.update(name, (current, nowMs) => house(current, village, nowMs));
+    return typeof row === "string" ? row : "stored";
   };
-  const storeAssignment = (name: string, village: number): Promise<WriteResult> =>
-    table.put(name, encodeJson(village));
 
   /**
    * Chooses the village of a nara without an assignment. `claimed` is the village that the nara
@@ -489,7 +485,7 @@ export function createVillageAssignments({
       );
       if (!seat.ok) return seat;
       const stored = storeAssignment(name, seat.value.village);
-      // Wait for the write only if the assignment is new. Otherwise it merely renews the TTL, which
+      // Wait for the write only if the assignment is new. Otherwise it merely renews the term, which
       // must not slow down a mass reconnect.
       if (assigned !== undefined || (await stored) !== "failed") return seat;
       seat.value.leave();

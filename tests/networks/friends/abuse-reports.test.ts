@@ -120,8 +120,7 @@ test("authorship is still proven after the author is erased, but not under anoth
     await clock.pass({ seconds: 1 });
   }
   const params = { ...sent[0]!, comment: "Later" };
-  await during(store.table(tables.names).delete("eve"));
-  await during(store.table(tables.registrations).delete("eve"));
+  await during(store.table(tables.naras).delete("eve"));
   expect(await sendAndShow(params)).toContain(" proven: ");
   expect(await sendAndShow({ ...params, reported: { ...named(eve), name: "bob" } })).toContain(
     "unproven",

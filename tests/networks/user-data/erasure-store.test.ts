@@ -1,4 +1,5 @@
 /** Tests the cost, the failures and the sweep of erasure, on a store that records its operations. */
+
 import { PassThrough } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
@@ -23,6 +24,7 @@ import { encodeJson, type Store, StoreError } from "../../../src/server/store/st
 import { tables } from "../../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../../src/server/testing/memory-server.ts";
 import { createVirtualClock } from "../../../src/simulation/virtual-clock.ts";
+import { reserveName, storeAppearance } from "../../support/name-rows.ts";
 
 const naraOf = (name: string) => ({ name, publicKey: encodeBase64(sha256(name)) });
 const [alice, bob] = [naraOf("alice"), naraOf("bob")];
@@ -96,7 +98,7 @@ async function setUp() {
   const addUser = async (name: string, friend = bob) => {
     const { publicKey } = naraOf(name);
     await unwrap((await connect(name)).request("recovery.set", recoveryOf(name)));
-    await raw.table(tables.homes).put(name, utf8("1"));
+    await storeAppearance(raw, clock, name, publicKey);
     await raw.table(tables.segments).put(`${publicKey} 1 4`, utf8("AAAA"));
     await raw.table(tables.mailboxes).put(publicKey, encodeJson({ senders: [friend.publicKey] }));
     await raw.table(tables.mail).put(`${publicKey} ${friend.publicKey} 1`, utf8("{}"));
@@ -217,7 +219,7 @@ test("an erased key that returns under another nara's name deletes nothing of th
   const server = await startServer();
   await server.erase(alice);
   expect(await server.complete({ ...alice, name: "bob" })).toBe("erased");
-  for (const spec of [tables.names, tables.homes])
+  for (const spec of [tables.naras, tables.registrations])
     expect(await raw.table(spec).list("")).toEqual(["bob"]);
 });
 
@@ -235,11 +237,11 @@ test("mentions are hidden from reads and exports before the sweep", async () => 
 });
 
 test("conditional writes compare with what their caller has read", async () => {
-  const { startServer, raw } = await setUp();
-  await raw.table(tables.names).put("alias", utf8(alice.publicKey));
+  const { startServer, raw, clock } = await setUp();
+  await reserveName(raw, clock, "alias", alice.publicKey);
   const { store, erase } = await startServer();
   await erase(alice);
-  const [mailboxes, names] = [store.table(tables.mailboxes), store.table(tables.names)];
+  const [mailboxes, names] = [store.table(tables.mailboxes), store.table(tables.naras)];
   const redacted = (await mailboxes.get(bob.publicKey))!;
   expect(fromUtf8(redacted)).toBe('{"senders":[]}');
   expect(await names.get("alias")).toBeUndefined();
@@ -314,9 +316,9 @@ test("an interrupted sweep resumes, and leaves later erasures to the next one", 
 test("a sweep pauses in proportion to its work", async () => {
   const { startServer, clock, spy, count } = await setUp();
   await (await startServer()).erase(alice);
-  spy.fails = (operation) => operation === "list names" && sleep(clock, 100).then(() => false);
+  spy.fails = (operation) => operation === "list naras" && sleep(clock, 100).then(() => false);
   await clock.pass({ minutes: 10, ms: 450 });
-  expect([count("list names"), count("list mail")]).toEqual([1, 0]);
+  expect([count("list naras"), count("list mail")]).toEqual([1, 0]);
   await clock.pass({ ms: 100 });
   expect(count("list mail")).toBe(1);
 });
@@ -369,14 +371,14 @@ test("a reload finds missed tombstones and drops expired ones, but forgets nothi
 
 test("erasing a name that is also a word in stored data affects no other nara, but clears the trend named after it", async () => {
   const { startServer, raw, clock } = await setUp();
-  const [mail, appearances] = [raw.table(tables.mail), raw.table(tables.metLooks)];
+  const [mail, appearances] = [raw.table(tables.mail), raw.table(tables.naras)];
   await mail.put(`${bob.publicKey} request ${alice.publicKey} 1`, utf8("{}"));
-  await appearances.put("bob", encodeJson({ ...bob, trend: trendNameOf("request") }));
+  await storeAppearance(raw, clock, "bob", bob.publicKey, trendNameOf("request"));
   await (await startServer()).erase(naraOf("request"));
   await clock.pass({ minutes: 16 });
   expect(await mail.list("")).toHaveLength(3);
   expect(JSON.parse(fromUtf8((await appearances.get("bob"))!))).toMatchObject({
-    ...bob,
-    trend: "",
+    key: bob.publicKey,
+    appearance: { trend: "" },
   });
 });

@@ -2,6 +2,7 @@
  * Tests the erasure of a nara under a virtual clock (docs/explanation/server.md).
  * tests/server/user-data/erasure.test.ts covers real servers.
  */
+
 import { expect, test } from "vitest";
 import { err, ok } from "../../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
@@ -16,6 +17,7 @@ import { claimNeighbourNames } from "../../../src/server/residents/neighbour-nam
 import { openResidentState } from "../../../src/server/residents/persistence.ts";
 import { createDailyQuota } from "../../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
+import { openNameRows } from "../../../src/server/store/name-rows.ts";
 import type { Store } from "../../../src/server/store/store.ts";
 import { createStoredNames } from "../../../src/server/store/stored-names.ts";
 import { tables } from "../../../src/server/store/tables.ts";
@@ -53,9 +55,10 @@ test("after erasure of an active nara, neither the store nor the residents retai
     name: `resident-${index}`,
     publicKey: keyOf(`resident-${index}`),
   }));
-  const residentState = openResidentState({ store, clock, log, residents: bootstrapPeers });
+  const rows = openNameRows({ store, clock });
+  const residentState = openResidentState({ store, rows, clock, log, residents: bootstrapPeers });
   const assignments = { assignedVillageOf: async () => undefined };
-  const embedded = createAppearanceLookUps({ store, bus, assignments, blocklist });
+  const embedded = createAppearanceLookUps({ rows, clock, bus, assignments, blocklist });
   const appearances = embedded.serveVillage(1, []);
   const residents = bootstrapPeers.map(({ name }, index) =>
     network.join(name, { meshIp: `100.64.9.${index + 1}`, erasures }),
@@ -85,11 +88,9 @@ test("after erasure of an active nara, neither the store nor the residents retai
   const before = await contentsOf(raw);
   expect(tablesWithTraces(before, me)).toEqual([
     "backup",
-    "embedded-looks",
     "mail",
     "mailboxes",
-    "met-looks",
-    "names",
+    "naras",
     "recovery",
     "recovery-index",
     "registrations",
@@ -134,7 +135,8 @@ test("a newspaper that is replayed under another name does not tie its key to th
   for (const { clock } of [home, elsewhere]) await clock.pass({ minutes: 2 });
   const [store, bus] = [createMemoryStore(elsewhere.clock), createMemoryBus()];
   const embedded = createAppearanceLookUps({
-    store,
+    rows: openNameRows({ store, clock: elsewhere.clock }),
+    clock: elsewhere.clock,
     bus,
     assignments: { assignedVillageOf: async () => undefined },
     blocklist,

@@ -25,7 +25,7 @@ test("a correct server passes, and stores no user", async () => {
   const { url } = await start([...data, "--residents", "1", "--persist-residents", "off"]);
   const readUsage = async () =>
     (await runServer(["status", "--verbose", ...data], inProcess)).stdout.replace(
-      /^(met-looks|disk).*/gm,
+      /^(naras|disk).*/gm,
       "",
     );
   const before = await readUsage();

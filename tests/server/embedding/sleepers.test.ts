@@ -1,4 +1,5 @@
 /** The recent guests of a website sleep in its village (docs/explanation/embedding.md). */
+
 import { base58 } from "@scure/base";
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
@@ -18,9 +19,11 @@ import {
 import { limits } from "../../../src/server/base/limits.ts";
 import { openRecentGuests } from "../../../src/server/residents/recent-guests.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
-import { encodeJson, type Store, StoreError } from "../../../src/server/store/store.ts";
+import { openNameRows } from "../../../src/server/store/name-rows.ts";
+import { type Store, StoreError } from "../../../src/server/store/store.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import { createVirtualClock } from "../../../src/simulation/virtual-clock.ts";
+import { storeAppearance } from "../../support/name-rows.ts";
 import { admin, runAdmin } from "../support/admin.ts";
 import { filesIn, foldersForFile, nowNs, serverForTest, signerNamed } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";
@@ -125,12 +128,14 @@ function openWebsites(wrap = (store: Store) => store) {
   const clock = createVirtualClock();
   const store = createMemoryStore(clock);
   const blocklist = { hasNara: () => false };
-  const recent = openRecentGuests({ store: wrap(store), clock, blocklist, warn() {} });
-  const table = store.table(tables.metLooks);
+  const rows = openNameRows({ store, clock });
+  const recent = openRecentGuests({ store: wrap(store), rows, clock, blocklist, warn() {} });
+  const table = store.table(tables.guests);
   // Every guest claims to be old.
   const life = { restarts: 0, startTimeS: 1, lastRestartS: 0, online: "OFFLINE" } as const;
   return {
     clock,
+    store,
     table,
     /** Reports that these guests have just left. */
     visit(guests: readonly Guest[], website = "blog.example") {
@@ -198,9 +203,9 @@ test("a guest is deleted a week after its last visit, even if nobody opens the w
 });
 
 test("a guest that has moved into the app no longer sleeps on the website", async () => {
-  const { table, visit, sleepers } = openWebsites();
+  const { store, clock, visit, sleepers } = openWebsites();
   await visit([ana, ben]);
-  await table.put(ana.name, encodeJson({ ...ana.status, name: ana.name }));
+  await storeAppearance(store, clock, ana.name, ana.status.publicKey);
   expect(await sleepers()).toEqual([ben.name]);
 });
 

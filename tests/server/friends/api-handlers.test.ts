@@ -11,6 +11,7 @@ import { limits } from "../../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
 import { createDailyQuota, type QuotaTable } from "../../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
+import { termsMs } from "../../../src/server/store/name-row.ts";
 import { defaultMaxUsers, maxEntriesOf, tables } from "../../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../../src/server/testing/memory-server.ts";
 import { createVillageAssignments } from "../../../src/server/villages/villages.ts";
@@ -42,7 +43,7 @@ function start(daily: Partial<typeof limits.daily> = {}, capacity: Record<string
   const quota = createDailyQuota(clock, { ...limits.daily, ...daily });
   const pushed: UnseenMail[] = [];
   const notify = async (mail: UnseenMail) => pushed.push(mail);
-  const server = createMemoryServer(clock, { store, bus, notify, villageOf: async () => 7 });
+  const server = createMemoryServer(clock, { store, bus, notify });
   const join = async (name: string, ownQuota = quota) => {
     const connection = server.createConnection({ name, key: keyOf(name), quota: ownQuota });
     await connection.connect();
@@ -165,8 +166,8 @@ test("a server with sync disabled deletes the synced data and the wrapped souls"
 
 test("a user's data expires a year after the last session, and an unused name after a week", async () => {
   const { join, store, clock, names, table } = start();
-  const { assignedVillageOf } = createVillageAssignments({
-    store,
+  const { assignedVillageOf, storeAssignment } = createVillageAssignments({
+    rows: names.rows,
     villageSize: 1,
     villages: { seat: vi.fn(), sizeOf: vi.fn() },
   });
@@ -189,6 +190,7 @@ test("a user's data expires a year after the last session, and an unused name af
       (await table("segments").list(""))[0],
     ].filter(Boolean);
   await append(await join("alice"), "data");
+  await storeAssignment("alice", 7);
   await join("passer-by");
   await connectAndLeaveFor(8);
   expect(await names.ownerOf("passer-by")).toBeUndefined();
@@ -233,7 +235,7 @@ test("a session that has outlasted its name can neither register nor erase it", 
 });
 
 test("when the tables are full, no name is granted and a mailbox update fails", async () => {
-  const { join } = start({}, { names: 1, mailboxes: 0 });
+  const { join } = start({}, { naras: 1, mailboxes: 0 });
   expect(await allowSenders(await join("alice"))).toEqual(err("quota"));
   expect((await join("bob")).state()).toBe("disconnected");
 });
@@ -254,11 +256,13 @@ test("an active school class of 100 fits into the quota of one client IP", async
 });
 
 test("entries expire before the daily quota of one client IP fills their table", () => {
-  for (const [name, { entries }] of Object.entries({
-    ...limits.daily,
-    homes: limits.daily.names,
-  })) {
-    const spec = tables[name as QuotaTable];
+  const { names, ...others } = limits.daily;
+  // A visit keeps a row for 100 days at most, and appearances have a share of their own.
+  const rows = names.entries * (termsMs.signedAtHome / dayMs + 1) + defaultMaxUsers;
+  const share = 1 - limits.names.appearanceShare;
+  expect(rows).toBeLessThan(share * maxEntriesOf(tables.naras, defaultMaxUsers));
+  for (const [name, { entries }] of Object.entries(others)) {
+    const spec = tables[name as Exclude<QuotaTable, "names">];
     const maxEntries = maxEntriesOf(spec, defaultMaxUsers);
     expect(entries * (spec.ttlMs / dayMs + 1), name).toBeLessThan(0.8 * maxEntries);
   }

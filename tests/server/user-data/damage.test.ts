@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { crc32, gunzipSync } from "node:zlib";
 import fc from "fast-check";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { err } from "../../../src/nara/base/result.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { lockFile } from "../../../src/server/base/file-system.ts";
@@ -21,11 +21,29 @@ const errorWith = (text: string) => err(expect.stringContaining(text));
 const readFixture = (name: string) =>
   gunzipSync(readFileSync(new URL(`../../fixtures/server/${name}.gz`, import.meta.url)));
 const linesOf = (bytes: Buffer) => String(bytes).trim().split("\n");
-const entriesOf = (bytes: Buffer) => linesOf(bytes).slice(1, -1).sort();
+/** The rows of names are written by the upgrade, so their time of writing varies. */
+const entriesOf = (bytes: Buffer) =>
+  linesOf(bytes)
+    .slice(1, -1)
+    .map((line) => line.replace(/("table":"naras".*)"writtenMs":\d+,/, "$1"))
+    .sort();
+/** A row is made of several old entries. If one of them is lost, it must not get a wrong key. */
+const withoutTerms = (lines: readonly string[]): string[] =>
+  lines.flatMap((line) => {
+    const { table, key, value } = JSON.parse(line);
+    if (table !== "naras") return line;
+    const row = JSON.parse(atob(value));
+    return row.key === undefined ? [] : `${key} ${row.key}`;
+  });
 
 const exportedMs = Date.parse(JSON.parse(linesOf(readFixture("export"))[0]!).createdAt);
-const allEntries = entriesOf(readFixture("export"));
-const recoveryLine = allEntries.find((line) => line.includes('"table":"recovery"'))!;
+const oldEntries = entriesOf(readFixture("export"));
+/** The entries after an upgrade of the intact fixture. */
+let allEntries: string[] = [];
+beforeEach(async () => {
+  if (allEntries.length === 0) allEntries = await createOldFolder().entries();
+});
+const recoveryLine = oldEntries.find((line) => line.includes('"table":"recovery"'))!;
 const recovery: { key: string; value: string; writtenMs: number } = JSON.parse(recoveryLine);
 
 function flipBit(bytes: Buffer, offset: number, bit = 0): Buffer {
@@ -63,7 +81,10 @@ test.for(["open", "share"] as const)("%s upgrades schema 1 once, with all data",
   const old = createOldFolder();
   for (let starts = 0; starts < 2; starts++) await (await old[method]()).close();
   expect(old.lines).toEqual([expect.stringContaining("upgrading")]);
-  expect(await old.entries()).toEqual(allEntries);
+  const isConverted = (line: string) =>
+    /"table":"(names|homes|[a-z]+-looks|naras|guests)"|\/signers\//.test(line);
+  const unconverted = (lines: string[]) => lines.filter((line) => !isConverted(line));
+  expect(unconverted(await old.entries())).toEqual(unconverted(oldEntries));
   expect(await unwrap(old.runRepair())).toContain("The database is intact");
 });
 
@@ -127,7 +148,7 @@ test.for(["before", "after"])(
   "if a bit flips %s the upgrade, export and repair preserve everything or fail",
   async (when) => {
     const old = createOldFolder();
-    if (when === "after") await (await old.open()).close();
+    if (when === "after") await old.entries();
     old.checkpoint();
     const intact = readFileSync(old.file);
     // Most of the file is values and free space, so most flips aim at the rest.
@@ -136,7 +157,10 @@ test.for(["before", "after"])(
         .tuple(fc.constantFrom(...starts), fc.integer({ min, max }))
         .map(([start, distance]) => (start + distance) % intact.length);
     const pages = Array.from({ length: intact.length / pageBytes }, (_, page) => page * pageBytes);
-    const tableNames = new RegExp(allEntries.map((line) => JSON.parse(line).table).join("|"), "g");
+    const tableNames = new RegExp(
+      [...oldEntries, ...allEntries].map((line) => JSON.parse(line).table).join("|"),
+      "g",
+    );
     const rows = [...intact.toString("latin1").matchAll(tableNames)].map(({ index }) => index);
     const offsets = fc.oneof(fc.nat(intact.length - 1), near(pages, 0, 24), near(rows, -10, 60));
 
@@ -150,7 +174,9 @@ test.for(["before", "after"])(
       outcomes.add(repair.ok);
       if (repair.ok) expect(await old.entries()).toEqual(allEntries);
       else if (repair.error.includes("Rebuilt"))
-        expect(allEntries).toEqual(expect.arrayContaining(await old.entries()));
+        expect(withoutTerms(allEntries)).toEqual(
+          expect.arrayContaining(withoutTerms(await old.entries())),
+        );
     });
     await fc.assert(property, { seed: 1, numRuns: 60, unbiased: true, endOnFailure: true });
     expect(outcomes).toEqual(new Set([true, false]));

@@ -76,10 +76,9 @@ test("an erased nara leaves no trace, cannot return, and nobody can claim its na
   await eventually(async () =>
     expect(await tracesIn(folder)).toEqual([
       "active-users",
-      "homes",
       "mail",
       "mailboxes",
-      "names",
+      "naras",
       "push-subscriptions",
       "recovery",
       "recovery-index",

@@ -132,7 +132,6 @@ test("a registered name is never granted to a stranger, nor said to be free or a
   await unwrap(append(alice.server, "data"));
   alice.client.stop();
   await until(async () => (await metric("tunnels")) === 1);
-  await store.table(tables.names).delete("alice");
   const connectAs = async (keyOwner: string) => {
     const { outcome, socket, closed } = await handshake("alice", { keyOwner, villagePreference });
     socket.close();
@@ -150,8 +149,7 @@ test("a registered name is never granted to a stranger, nor said to be free or a
     expect(await store.during(fault, () => connectAs("alice"))).toMatch(/^\{|^1013 /);
   });
   await until(async () => (await metric("tunnels")) === 1);
-  await store.table(tables.names).delete("alice");
-  await store.table(tables.registrations).put("alice", utf8("{"));
+  await store.table(tables.naras).put("alice", utf8("{"));
   expect(await connectAs("eve")).toMatch(/^1013 /);
 });
 

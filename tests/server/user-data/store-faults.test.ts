@@ -27,12 +27,14 @@ import { createAppearanceLookUps } from "../../../src/server/residents/appearanc
 import { createDailyQuota } from "../../../src/server/store/capacity.ts";
 import { ensureFormat } from "../../../src/server/store/format.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
-import { encodeJson, type Store } from "../../../src/server/store/store.ts";
+import { openNameRows } from "../../../src/server/store/name-rows.ts";
+import type { Store } from "../../../src/server/store/store.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../../src/server/testing/memory-server.ts";
 import { openPatCounter } from "../../../src/server/web/embed-routes.ts";
 import { createVirtualClock } from "../../../src/simulation/virtual-clock.ts";
 import { contentOf, forEachFault, outage, withFaults } from "../../support/faulty-store.ts";
+import { storeAppearance } from "../../support/name-rows.ts";
 import {
   allowSenders,
   append,
@@ -97,8 +99,12 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
   const assignments = { assignedVillageOf: async () => 2 };
   const server = createMemoryServer(clock, {
     ...deps,
-    lookUp: createAppearanceLookUps({ ...deps, assignments, blocklist: { hasNara: () => false } })
-      .lookUp,
+    lookUp: createAppearanceLookUps({
+      ...deps,
+      rows: openNameRows(deps),
+      assignments,
+      blocklist: { hasNara: () => false },
+    }).lookUp,
     takePats: pats.take,
     notify: notifier.notify,
     pushHandlers: notifier.handlers,
@@ -157,20 +163,7 @@ async function populate(): Promise<Store> {
   await unwrap(alice.request("report.send", reportOf("rude")));
   await unwrap(admin("block", "bob"));
   await pats.add(keys.alice, "192.0.2.1");
-  await store.table(tables.metLooks).put(
-    "bob",
-    encodeJson({
-      name: "bob",
-      id: "B0b",
-      publicKey: keys.bob,
-      aura: { primary: "#000000", secondary: "#ffffff" },
-      personality: { agreeableness: 1, sociability: 2, chill: 3 },
-      flair: "",
-      trend: "",
-      trendEmoji: "",
-      buzz: 0,
-    }),
-  );
+  await storeAppearance(store, clock, "bob", keys.bob);
   await clock.settle();
   return store;
 }
@@ -278,7 +271,8 @@ test("data that has no registration is renewed, even if the first attempt fails"
     const { store, clock, connect } = await start();
     const carol = await connect("carol");
     await unwrap(append(carol, "data").finally(clock.settle));
-    await store.table(tables.registrations).delete("carol");
+    for (const spec of [tables.registrations, tables.naras])
+      await store.table(spec).delete("carol");
     await clock.sleep({ ms: tables.segments.ttlMs - 1000 });
     await carol.connect();
     const visit = () => carol.request("sync.list", {}).finally(clock.settle);

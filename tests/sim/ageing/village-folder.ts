@@ -1,12 +1,13 @@
 /** Saves a simulated village as the data folder of a real server. */
+
 import { createSystemClock } from "../../../src/adapters/clock.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { interestsOf } from "../../../src/nara/trust/personality-filter.ts";
 import { openDataFolder } from "../../../src/server/store/data-folder.ts";
 import { ensureFormat } from "../../../src/server/store/format.ts";
-import { openVillageSouls } from "../../../src/server/store/records.ts";
-import { encodeJson } from "../../../src/server/store/store.ts";
+import { house } from "../../../src/server/store/name-row.ts";
 import { createStoredNames } from "../../../src/server/store/stored-names.ts";
+import { openVillageSouls } from "../../../src/server/store/stored-souls.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { firstVillage } from "../../../src/tunnel/handshake.ts";
@@ -26,7 +27,7 @@ export async function saveVillage(
   await unwrap(ensureFormat(store));
   const souls = await openVillageSouls(store, firstVillage);
   const results = [await souls.write(server.residents.map(({ identity }) => identity))];
-  for (const spec of [tables.backup, tables.metLooks]) {
+  for (const spec of [tables.backup, tables.naras]) {
     const [source, target] = [server.store.table(spec), store.table(spec)];
     for (const key of await source.list(""))
       results.push(await target.put(key, (await source.get(key)) ?? new Uint8Array()));
@@ -34,7 +35,8 @@ export async function saveVillage(
   const names = createStoredNames({ store, clock });
   for (const nara of [...server.residents, ...visitors]) {
     results.push((await names.claim(nara, "server")) === "granted" ? "stored" : "failed");
-    results.push(await store.table(tables.homes).put(nara.name, encodeJson(firstVillage)));
+    const row = await names.rows.update(nara.name, (own, nowMs) => house(own, firstVillage, nowMs));
+    results.push(typeof row === "string" ? row : "stored");
   }
   await store.close();
   if (results.some((result) => result !== "stored")) throw new Error(`cannot write to ${folder}`);

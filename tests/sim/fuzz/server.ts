@@ -2,6 +2,7 @@
  * A server in the simulator, made of the production code for the relay's addresses, the last wills,
  * the appearances and the residents' persisted state. Only the sockets are simulated.
  */
+
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import type {
   BootstrapPeer,
@@ -24,6 +25,7 @@ import {
 import { openResidentState, scheduleWrites } from "../../../src/server/residents/persistence.ts";
 import { mintResidents } from "../../../src/server/residents/souls.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
+import { openNameRows } from "../../../src/server/store/name-rows.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { firstVillage, tunnelGraceMs } from "../../../src/tunnel/handshake.ts";
 import { createSimulatedRelay } from "../../support/simulated-relay.ts";
@@ -160,9 +162,11 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
       if (level === "warn") warnings.push(text);
       if (level === "error") world.judge.report("error", `the server logged: ${text}`);
     };
-    const state = openResidentState({ store, clock: runClock, log, residents });
+    const rows = openNameRows({ store, clock });
+    const state = openResidentState({ store, rows, clock: runClock, log, residents });
     const lookUps = createAppearanceLookUps({
-      store,
+      rows,
+      clock,
       bus: createMemoryBus(),
       assignments: { assignedVillageOf: async () => undefined },
       blocklist: { hasNara: (...namesOrKeys) => namesOrKeys.some((entry) => blocked.has(entry)) },

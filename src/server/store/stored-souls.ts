@@ -1,83 +1,13 @@
-/**
- * Formats and accessors for the stored records that identify a nara: name reservations,
- * registrations (year-long reservations for naras with a mailbox or synced data), appearances (the
- * data needed to draw a nara), and the souls of residents. Both the server and the admin commands
- * use them.
- */
+/** The text form of the residents' souls, in the table `souls` and in a souls file. */
 
-import * as v from "valibot";
-import { characters } from "../../app/base/characters.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { keySchema } from "../../nara/base/schemas.ts";
-import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
-import { type Acquaintance, acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { linesOf } from "../../relay/base/text-file.ts";
 import { limits } from "../base/limits.ts";
-import { compareAndSwap, DamagedEntryError, decodeEntry, decodeJson, type Store } from "./store.ts";
+import { compareAndSwap, DamagedEntryError, type Store } from "./store.ts";
 import { tables } from "./tables.ts";
-
-/**
- * Returns the public key (base64) for which a name is reserved or registered. A running server asks
- * its `NameRegistry` instead.
- *
- * @throws {StoreError} also if the entry is damaged, because the name is not free then
- */
-export async function readOwnerKey(store: Store, name: string): Promise<string | undefined> {
-  const reservation = await store.table(tables.names).get(name);
-  if (reservation === undefined) return (await readRegistration(store, name))?.key;
-  const key = fromUtf8(reservation);
-  if (!v.is(keySchema, key)) throw new DamagedEntryError(tables.names);
-  return key;
-}
-
-export const registrationSchema = v.object({
-  key: keySchema,
-  village: v.optional(v.number()),
-  renewedAtMs: v.number(),
-});
-
-export const readRegistration = async (store: Store, name: string) =>
-  decodeEntry(
-    tables.registrations,
-    registrationSchema,
-    await store.table(tables.registrations).get(name),
-  );
-
-const appearanceSchema = v.object({
-  name: v.string(),
-  id: v.string(),
-  publicKey: v.string(),
-  aura: v.object({ primary: v.string(), secondary: v.string() }),
-  personality: v.object({
-    agreeableness: v.number(),
-    sociability: v.number(),
-    chill: v.number(),
-  }),
-  flair: v.string(),
-  trend: v.string(),
-  trendEmoji: v.string(),
-  buzz: v.number(),
-  character: v.optional(v.picklist(characters)),
-  /** Only in `metLooks`, and only for the nara's own village. */
-  nickname: v.optional(v.string(), ""),
-});
-
-export type StoredAppearance = v.InferOutput<typeof appearanceSchema>;
-
-/** Reads how a nara looked when it was last seen. */
-export async function readAppearance(
-  store: Store,
-  name: string,
-): Promise<StoredAppearance | undefined> {
-  const stored =
-    (await store.table(tables.metLooks).get(name)) ??
-    (await store.table(tables.embeddedLooks).get(name));
-  // Both tables are caches, so a damaged entry is a cache miss, and the next write replaces it.
-  return stored && decodeJson(appearanceSchema, stored);
-}
 
 /** In a souls file, the last word of a line whose soul is meant to run under another name than its own. */
 export const unboundMark = "unbound";
@@ -158,13 +88,4 @@ export async function openVillageSouls(store: Store, village: number) {
     write: (souls: readonly Identity[]) =>
       compareAndSwap(table, key, stored, utf8(formatSouls(souls))),
   };
-}
-
-/** Encodes what residents know about a nara as one line of their persisted state. */
-export const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType, entry);
-
-/** Returns undefined for any other line, such as an event. */
-export function decodeSummary(line: string): Acquaintance | undefined {
-  const decoded = line.startsWith('{"name":') ? decodeGo(acquaintanceType, line) : undefined;
-  return decoded?.ok ? decoded.value : undefined;
 }
