@@ -127,3 +127,30 @@ test("a tease waits for a sleeper through a restart, and so does its answer, unt
     await expect(page.locator("body")).not.toContainText(/\bAna\b(?! Fern)/);
   });
 });
+
+test("the people that an earlier release has cached in the page move to the worker", async ({
+  page,
+}) => {
+  await using server = await startServer("--residents", "0");
+  await visit(page, server.url);
+  const entry = JSON.stringify({
+    id: "644QK2AWsZiyjBTTmPv7xdRLYafLD9GJjxmbjUMCRe5w",
+    aura: { primary: "#7D6C3B", secondary: "#5E9BA1" },
+    personality: { agreeableness: 13, sociability: 4, chill: 77 },
+    nickname: "Ben",
+    flair: "🪟",
+    firstSeenAtMs: Date.now() - 86_400_000,
+    lastSeenAtMs: Date.now(),
+  });
+  const stored = JSON.stringify([[`${"A".repeat(43)}= ${ben.name}`, entry]]);
+  await page.evaluate((text) => localStorage.setItem("nara-tab:known-looks", text), stored);
+  await page.reload();
+  await page.waitForFunction(() => localStorage.getItem("nara-tab:known-looks") === null);
+
+  const context = page.context();
+  await closeLastPage(page);
+  const next = await context.newPage();
+  await visit(next, server.url);
+  await navigateTo(next, "Neighbours");
+  await expect(neighbourNamed(next, ben.name)).toContainText(/^Ben.*asleep/);
+});
