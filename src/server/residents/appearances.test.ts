@@ -258,3 +258,19 @@ test("a nara with a resident's name but another key has no character", async () 
   known.serveVillage(1, [{ name: "alice", publicKey: "other" }]).add(createNetwork().join("alice"));
   expect(await known.find("alice")).not.toHaveProperty("character");
 });
+
+test("a tease is no last action while its target is blocked", async () => {
+  const network = createNetwork();
+  let blocked = "nobody";
+  const isBlocked = (...namesOrKeys: readonly string[]) => namesOrKeys.includes(blocked);
+  const known = await knownTo([network.join("alice", { isBlocked })]);
+  const [carol, target] = [network.join("carol"), network.join("calm-otter-123")];
+  await network.clock.advance(60_000);
+  await carol.tease(target.name);
+  await network.clock.advance(10_000);
+
+  blocked = target.status().publicKey;
+  expect((await known.find("carol"))?.lastAction).toBeNull();
+  blocked = "nobody";
+  expect((await known.find("carol"))?.lastAction).toMatchObject({ target: target.name });
+});

@@ -11,8 +11,8 @@ import { isGeneratedName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 
 /**
- * Returns a nara's last action. Returns null if the nara has not acted, or if the ledger has
- * evicted that action.
+ * Returns a nara's last action. Returns null if the nara has not acted, if the ledger has evicted
+ * that action, or if its target is blocked.
  */
 export type LastActionOf = (name: string) => LastAction | null;
 
@@ -33,7 +33,7 @@ export function followLastActions(ledger: Ledger, roster: readonly BootstrapPeer
   });
   return (name) => {
     const event = latest.get(name);
-    return event === undefined ? null : actionIn(event, roster);
+    return event === undefined || ledger.isWithheld(event) ? null : actionIn(event, roster);
   };
 }
 

@@ -189,8 +189,11 @@ async function expectCorrectOrError(
 
 type AtLeastOne<Case> = readonly [Case, ...Case[]];
 
-/** Alice's requests. The type requires every method. */
-const requests: { readonly [Method in ApiMethod]: AtLeastOne<ApiParams<Method>> } = {
+/** The server has its withdrawals in memory. */
+type StoreMethod = Exclude<ApiMethod, "directory.withdrawals">;
+
+/** Alice's requests. The type requires every method that uses the store. */
+const requests: { readonly [Method in StoreMethod]: AtLeastOne<ApiParams<Method>> } = {
   "mailbox.update": [{ senders: [keys.carol], muted: [keys.bob], tickets: [] }],
   "mail.send": [{ mails: [mailTo("bob"), mailTo("carol"), mailTo("bob")] }],
   "mail.sendFriendRequest": [mailTo("bob"), mailTo("carol")],
@@ -217,10 +220,9 @@ const requests: { readonly [Method in ApiMethod]: AtLeastOne<ApiParams<Method>> 
   "report.send": [reportOf("ruder")],
   "directory.owners": [{ names: ["bob", "nobody"] }],
   "directory.presence": [{ names: ["bob", "nobody"] }],
-  "directory.withdrawals": [{ fingerprints: ["ab".repeat(8)] }],
 };
 
-test.for(Object.keys(requests) as ApiMethod[])("%s is correct or unavailable", async (method) => {
+test.for(Object.keys(requests) as StoreMethod[])("%s is correct or unavailable", async (method) => {
   for (const params of requests[method])
     await expectCorrectOrError(async ({ alice }) => {
       const result = await alice.request(method, params);
