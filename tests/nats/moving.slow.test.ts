@@ -2,7 +2,9 @@
  * Tests migrating a server from its data folder to a cluster and back, with `export` and `import`.
  */
 
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara, type Nara } from "../../src/library/node.ts";
@@ -11,6 +13,7 @@ import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
 import { tables } from "../../src/server/store/tables.ts";
+import { oldTables } from "../../src/server/store/upgrade-format.ts";
 import { admin, adminError } from "../server/support/admin.ts";
 import { foldersForFile, residentsOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
@@ -162,4 +165,29 @@ test("the server and the commands reject data of a newer format in NATS, and lea
   });
   expect(await adminError("status", "--nats", node.url)).toContain("written by a newer version");
   expect(await larger.list("")).toHaveLength(maxEntries);
+});
+
+test("two servers that start at once upgrade format 3 in NATS, unless an older server is running", async () => {
+  const node = await startNatsServer();
+  onTestFinished(node.stop);
+  const link = await unwrap(openNatsLink({ urls: [node.url], log: () => {} }));
+  onTestFinished(link.close);
+  const store = createNatsStore(link, () => {});
+  const specs = [...oldTables, ...Object.values(tables)];
+  const file = readFileSync(new URL("../fixtures/server/export.gz", import.meta.url));
+  for (const line of String(gunzipSync(file)).trim().split("\n").slice(1, -1)) {
+    const { table, key, value } = JSON.parse(line);
+    const spec = specs.find(({ name }) => name === table)!;
+    await store.table(spec).put(key, Buffer.from(value, "base64"));
+  }
+  await writeFormat(store, 3);
+  await store.table(tables.leases).put("village 1", Uint8Array.of(1));
+  expect(await adminError("status", "--nats", node.url)).toContain("Stop all servers");
+  await store.table(tables.leases).delete("village 1");
+
+  const relays = await Promise.all([1, 2].map(() => startWith(["--nats", node.url])));
+  for (const relay of relays)
+    expect((await relay.handshake("bob")).outcome).toContain("another key");
+  expect(await admin("inspect", "bob", "--nats", node.url)).toMatch(/^village +2$/m);
+  for (const spec of oldTables) expect(await store.table(spec).list("")).toEqual([]);
 });

@@ -7,7 +7,6 @@
  * so the upgrade can be repeated after a crash, and several servers can run it at once.
  */
 
-import pLimit from "p-limit";
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -49,7 +48,13 @@ const looksSchema = v.object({
 
 const stateTables: readonly TableSpec[] = [tables.backup, tables.villageBackups];
 const isSignerList = (key: string): boolean => key.split("/")[1] === "signers";
-const concurrency = 32;
+
+/** The operations of a batch share a commit, and only one batch is in memory at a time. */
+async function inBatches<Item>(items: readonly Item[], run: (item: Item) => Promise<unknown>) {
+  const size = 500;
+  for (let start = 0; start < items.length; start += size)
+    await Promise.all(items.slice(start, start + size).map(run));
+}
 
 /** What format 3 has about one name. */
 interface OldRecords {
@@ -91,8 +96,8 @@ export function createConverter(nowMs: number) {
         if (result === "failed" || (result === "full" && spec === tables.naras))
           throw new StoreError(`the table ${spec.name} cannot be written; the storage may be full`);
       };
-      await pLimit(concurrency).map(byName, async ([name, records]) => {
-        const row = toRow(records, nowMs);
+      await inBatches([...byName.keys()], async (name) => {
+        const row = toRow(recordsOf(name), nowMs);
         if (row === "damaged" || !isEmpty(row)) await create(tables.naras, name, encodeJson(row));
       });
       for (const [key, value] of guests) await create(tables.guests, key, value);
@@ -204,6 +209,6 @@ export async function deleteOldEntries(store: Store): Promise<void> {
   for (const spec of [...oldTables, ...stateTables]) {
     const table = store.table(spec);
     const keys = (await table.list("")).filter(oldTables.includes(spec) ? Boolean : isSignerList);
-    await pLimit(concurrency).map(keys, (key) => table.delete(key));
+    await inBatches(keys, (key) => table.delete(key));
   }
 }

@@ -106,6 +106,6 @@ test("an MQTT client keeps its name while it publishes, and a forged hey_there r
   await publish(heyThereTopic, utf8(heyThereOf("gopher", "")));
   await publish(heyThereTopic, utf8(heyThereOf("alice", "", "alice", "mallory")));
   expect(await names.ownerOf("alice")).toBeUndefined();
-  for (; days < 30; days += 5) await publish(chatTopic, utf8("{}"));
+  for (; days < 30; days += 5) await publish(chatTopic, utf8("{}")).then(clock.settle);
   expect(await names.ownerOf("gopher")).toBe(keyOf("gopher"));
 });
