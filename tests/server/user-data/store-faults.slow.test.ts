@@ -117,9 +117,10 @@ test("a newcomer is welcomed with a stored name and village, or told to try late
     socket.close();
     expect(outcome).toMatch(/^\{|^1013 /);
     if (outcome.startsWith("{"))
-      expect(await contentOf(store)).toMatchObject({
-        [`names ${name}`]: keyOf(name),
-        [`homes ${name}`]: "1",
+      expect(JSON.parse((await contentOf(store))[`naras ${name}`] ?? "{}")).toMatchObject({
+        key: keyOf(name),
+        village: 1,
+        untilMs: { used: expect.any(Number) },
       });
   });
   await expect.poll(() => metric("visitors")).toBe(0);
