@@ -90,7 +90,7 @@ const attachServer = (machine: Machine, server: ServerApi): ServerApi => ({
   ...server,
   request: (method, params) => whileAwake(machine, () => server.request(method, params)),
   onMail: (listener) => server.onMail(() => machine.runWhenAwake(listener)),
-  onWithdrawals: (listener) =>
-    server.onWithdrawals((changed) => machine.runWhenAwake(() => listener(changed))),
+  onRemovals: (listener) =>
+    server.onRemovals((changed) => machine.runWhenAwake(() => listener(changed))),
   onStateChange: (listener) => server.onStateChange(() => machine.runWhenAwake(listener)),
 });

@@ -6,7 +6,7 @@ import { presenceService } from "./services/presence/presence.ts";
 import { stashService } from "./services/stash/stash.ts";
 import type { WebApiDeps } from "./web-api/route.ts";
 import { createWebApi } from "./web-api/web-api.ts";
-import { withoutWithdrawn } from "./web-api/without-withdrawn.ts";
+import { withoutRemoved } from "./web-api/without-removed.ts";
 
 export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const { ports, runtime, settings, workBudget } = nara;
@@ -16,7 +16,7 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const presence = runtime.apiOf(presenceService);
   const { neighbour, neighbours } = presence;
   const state = { ledger, projections, lives, neighbour, neighbours, journeys: postcards.home };
-  const isWithdrawn = (name: string): boolean =>
+  const isRemoved = (name: string): boolean =>
     runtime.isBlocked(name) || (ports.erasures?.has(name) ?? false);
   const deps: WebApiDeps = {
     ...ports,
@@ -24,7 +24,7 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
     workBudget,
     me: runtime.me,
     keyring,
-    ...(ports.isBlocked ? withoutWithdrawn(state, isWithdrawn) : state),
+    ...(ports.isBlocked ? withoutRemoved(state, isRemoved) : state),
     tierOf: runtime.trust.tierOf,
     status: () => presence.own.status(),
     life: () => presence.own.life(),

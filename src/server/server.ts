@@ -34,7 +34,7 @@ import { loadBuiltPage } from "../relay/web/static-pages.ts";
 import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { openBlocklist } from "./access/blocklist.ts";
-import { openWithdrawals } from "./access/withdrawals.ts";
+import { openRemovals } from "./access/removals.ts";
 import { isServerRunning, serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
@@ -147,8 +147,8 @@ async function startComponents(
   // Access control and rate limits.
   const blocklist = unwrapOrThrow(await openBlocklist({ ...context, store, bus }, options));
   atStop(blocklist.stop);
-  const withdrawals = openWithdrawals({ clock, blocklist, erasures });
-  atStop(withdrawals.stop);
+  const removals = openRemovals({ clock, blocklist, erasures });
+  atStop(removals.stop);
   const trustedProxies = options.trustProxy;
   const clientIps = createClientIps({ ...context, blocklist, trustedProxies });
   atStop(clientIps.closeAll);
@@ -220,7 +220,7 @@ async function startComponents(
   const api = createApi({
     ...shared,
     capabilities,
-    withdrawals,
+    removals,
     rejectsFriendRequests: options.strangers === "hidden",
     ownerOf: names.ownerOf,
     lookUp: appearances.lookUp,
@@ -286,7 +286,7 @@ async function startComponents(
       ...shared,
       pats,
       villages,
-      withdrawals,
+      removals,
       recentGuests,
       findNara: appearances.find,
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,

@@ -100,8 +100,8 @@ const notificationHead = (target: string, topic: string): RequestHead => ({
   fields: [[notificationHeader, topic]],
 });
 export const mailNotificationHead = notificationHead("/new-mail", "mail");
-/** The body is JSON: the changed fingerprints, or "all" (app/base/withdrawals.ts). */
-export const withdrawalsNotificationHead = notificationHead("/withdrawals", "withdrawals");
+/** The body is JSON: the changed fingerprints, or "all" (app/base/removals.ts). */
+export const removalsNotificationHead = notificationHead("/removals", "removals");
 /** Returns what a notification is about, or undefined for any other request. */
 export const notificationTopicOf = ({ fields }: RequestHead): string | undefined =>
   fields.find(([name]) => name === notificationHeader)?.[1];

@@ -4,13 +4,13 @@
  */
 import { ed25519, x25519 } from "@noble/curves/ed25519.js";
 import * as v from "valibot";
+import { type ChangedFingerprints, fingerprintsSchema } from "../../app/base/removals.ts";
 import {
   type ApiResult,
   apiErrors,
   apiMethods,
   type ServerApi,
 } from "../../app/base/server-api.ts";
-import { type ChangedFingerprints, fingerprintsSchema } from "../../app/base/withdrawals.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
@@ -52,7 +52,7 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
   const linkChanges = createListeners<void>();
   const stateChanges = createListeners<void>();
   const newMail = createListeners<void>();
-  const withdrawals = createListeners<ChangedFingerprints>();
+  const removals = createListeners<ChangedFingerprints>();
   let link: Link = { state: "disconnected" };
   let isFocused = false;
 
@@ -100,7 +100,7 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
       request,
       onStateChange: stateChanges.add,
       onMail: newMail.add,
-      onWithdrawals: withdrawals.add,
+      onRemovals: removals.add,
       setFocused(focused) {
         isFocused = focused;
       },
@@ -118,8 +118,8 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
     onClosed: (closed: Closed) => setLink({ state: closed }),
     handleNotification(topic: string, body: Uint8Array): TunnelResponse {
       if (topic === "mail") newMail.notify();
-      if (topic === "withdrawals")
-        withdrawals.notify(parseJsonAs(fingerprintsSchema, fromUtf8(body)) ?? "all");
+      if (topic === "removals")
+        removals.notify(parseJsonAs(fingerprintsSchema, fromUtf8(body)) ?? "all");
       const status = isFocused ? focusStatus.focused : focusStatus.away;
       return { head: { status, fields: [] }, body: new Uint8Array() };
     },

@@ -16,8 +16,8 @@ import * as v from "valibot";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { keySchema, wholeNumber } from "../../nara/base/schemas.ts";
+import { type ChangedFingerprints, fingerprintsSchema, removalsSchema } from "./removals.ts";
 import { quietHoursSchema, signedMailSchema, timeSchema, tokenSchema } from "./schemas.ts";
-import { type ChangedFingerprints, fingerprintsSchema, withdrawalsSchema } from "./withdrawals.ts";
 
 export const apiLimits = {
   /**
@@ -291,10 +291,10 @@ export const apiMethods = {
     params: names,
     result: v.array(orUnreadable(remotePresenceSchema)),
   },
-  /** Returns which of these names and keys are blocked or deleted (withdrawals.ts). */
-  "directory.withdrawals": {
+  /** Returns which of these names and keys are blocked or deleted (removals.ts). */
+  "directory.removals": {
     params: v.object({ fingerprints: fingerprintsSchema }),
-    result: withdrawalsSchema,
+    result: removalsSchema,
   },
 };
 
@@ -343,7 +343,7 @@ export interface ServerApi {
   /** Calls `listener` when the server reports new mail. */
   onMail(listener: () => void): () => void;
   /** Calls `listener` when the server reports that naras have been deleted, blocked or unblocked. */
-  onWithdrawals(listener: (changed: ChangedFingerprints) => void): () => void;
+  onRemovals(listener: (changed: ChangedFingerprints) => void): () => void;
   /**
    * Tells the server whether the user is looking at the app, which suppresses push notifications
    * for new mail. Initially false.
@@ -357,6 +357,6 @@ export const noServer: ServerApi = {
   onStateChange: () => () => {},
   request: async () => ({ ok: false, error: "unsupported" }),
   onMail: () => () => {},
-  onWithdrawals: () => () => {},
+  onRemovals: () => () => {},
   setFocused: () => {},
 };

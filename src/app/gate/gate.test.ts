@@ -12,8 +12,8 @@ const ties: Record<string, Ties> = {
   custom: {},
   [generated]: {},
   muted: { isFriend: true, isBlockedByUser: true },
-  banned: { withdrawal: "blocked" },
-  gone: { isFriend: true, withdrawal: "deleted" },
+  banned: { removal: "blocked" },
+  gone: { isFriend: true, removal: "deleted" },
 };
 /** A nara's key is its name here. */
 const gateOf = (policy: StrangerPolicy) =>

@@ -41,7 +41,7 @@ export interface Ties {
   readonly isOwn?: boolean;
   readonly isBlockedByUser?: boolean;
   /** What the server has said about the nara. */
-  readonly withdrawal?: "deleted" | "blocked" | undefined;
+  readonly removal?: "deleted" | "blocked" | undefined;
   readonly isFriend?: boolean;
   readonly isResident?: boolean;
 }
@@ -49,7 +49,7 @@ export interface Ties {
 export function standingOf(ties: Ties): Standing {
   if (ties.isOwn) return "own";
   if (ties.isBlockedByUser) return "blocked";
-  if (ties.withdrawal !== undefined) return ties.withdrawal;
+  if (ties.removal !== undefined) return ties.removal;
   if (ties.isFriend) return "friend";
   return ties.isResident ? "resident" : "stranger";
 }

@@ -1,5 +1,5 @@
 /**
- * The contents of the nara cache (nara-cache.ts), and their stored form. Each record and withdrawal
+ * The contents of the nara cache (nara-cache.ts), and their stored form. Each record and removal
  * is one entry of the `DeviceStore`, so the cost of a write does not depend on how much is cached.
  * The service worker reads them too.
  */
@@ -32,41 +32,41 @@ const maxAbsenceMs = 7 * 86_400_000;
 export const isRecent = ({ lastSeenAtMs }: CachedNara, nowMs: number): boolean =>
   nowMs - lastSeenAtMs < maxAbsenceMs;
 
-const withdrawalSchema = v.object({
+const removalSchema = v.object({
   name: v.string(),
   key: v.optional(v.string()),
   reason: v.picklist(["deleted", "blocked"]),
   atMs: finite,
 });
-export type Withdrawal = v.InferOutput<typeof withdrawalSchema>;
+export type Removal = v.InferOutput<typeof removalSchema>;
 
-/** Why the server has withdrawn a nara: its user has deleted it, or the operator has blocked it. */
-export type WithdrawalReason = Withdrawal["reason"];
+/** Why the server has removed a nara: its user has deleted it, or the operator has blocked it. */
+export type RemovalReason = Removal["reason"];
 
-export const withdrawalIdOf = ({ name, key }: Pick<Withdrawal, "name" | "key">): string =>
-  key === undefined ? `withdrawn name ${name}` : `withdrawn key ${key}`;
+export const removalIdOf = ({ name, key }: Pick<Removal, "name" | "key">): string =>
+  key === undefined ? `removed name ${name}` : `removed key ${key}`;
 
-/** Holds withdrawals in the order in which they were set, and finds them by key or by name. */
-export function indexWithdrawals(initial: readonly Withdrawal[] = []) {
-  const byId = new Map<string, Withdrawal>();
-  const latestByName = new Map<string, Withdrawal>();
+/** Holds removals in the order in which they were set, and finds them by key or by name. */
+export function indexRemovals(initial: readonly Removal[] = []) {
+  const byId = new Map<string, Removal>();
+  const latestByName = new Map<string, Removal>();
 
-  const set = (id: string, withdrawal: Withdrawal | undefined): void => {
+  const set = (id: string, removal: Removal | undefined): void => {
     const before = byId.get(id);
     byId.delete(id);
     if (before && latestByName.get(before.name) === before) latestByName.delete(before.name);
-    if (withdrawal === undefined) return;
-    byId.set(id, withdrawal);
-    latestByName.set(withdrawal.name, withdrawal);
+    if (removal === undefined) return;
+    byId.set(id, removal);
+    latestByName.set(removal.name, removal);
   };
-  for (const withdrawal of initial) set(withdrawalIdOf(withdrawal), withdrawal);
+  for (const removal of initial) set(removalIdOf(removal), removal);
 
   return {
-    byId: byId as ReadonlyMap<string, Withdrawal>,
+    byId: byId as ReadonlyMap<string, Removal>,
     set,
-    reasonFor(name: string, key: string | undefined): WithdrawalReason | undefined {
+    reasonFor(name: string, key: string | undefined): RemovalReason | undefined {
       if (key === undefined) return latestByName.get(name)?.reason;
-      const found = byId.get(withdrawalIdOf({ name, key })) ?? byId.get(withdrawalIdOf({ name }));
+      const found = byId.get(removalIdOf({ name, key })) ?? byId.get(removalIdOf({ name }));
       return found?.reason;
     },
   };
@@ -76,7 +76,7 @@ export function indexWithdrawals(initial: readonly Withdrawal[] = []) {
 export const cachePrefixOf = (publicKey: string): string => `cache of ${publicKey} `;
 
 /**
- * Reads a nara's cache, with the oldest withdrawal first. A malformed entry is skipped.
+ * Reads a nara's cache, with the oldest removal first. A malformed entry is skipped.
  *
  * @throws if the store cannot be read
  */
@@ -84,8 +84,8 @@ export async function readCache(device: Pick<DeviceStore, "list">, publicKey: st
   const texts = Array.from(await device.list(cachePrefixOf(publicKey)), ([, text]) => text);
   return {
     naras: texts.flatMap((text) => parseJsonAs(cachedNaraSchema, text) ?? []),
-    withdrawals: texts
-      .flatMap((text) => parseJsonAs(withdrawalSchema, text) ?? [])
+    removals: texts
+      .flatMap((text) => parseJsonAs(removalSchema, text) ?? [])
       .sort((a, b) => a.atMs - b.atMs),
   };
 }

@@ -47,7 +47,7 @@ export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): 
       };
 
       const tiesOf = ({ name, key = name && keyOf(name) }: NaraReference): Ties => ({
-        withdrawal: cache.withdrawalOf({ name, key }),
+        removal: cache.removalOf({ name, key }),
         ...(key && {
           isOwn: key === me.publicKey,
           isBlockedByUser: contacts?.isBlocked(key) === true,
@@ -59,7 +59,7 @@ export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): 
       const gate = createGate({ policy: strangerPolicy.current, tiesOf });
       eventGate.admit = gate.admitItem;
 
-      cache.onWithdrawal(() => changes.notify());
+      cache.onRemoval(() => changes.notify());
       mesh.onChange(() => {
         if (residents === mesh.bootstrapPeers()) return;
         residents = mesh.bootstrapPeers();

@@ -1,13 +1,13 @@
 /**
  * The one cache of the naras that this nara has met. A nara forgets its neighbours when it stops, so
  * the cache stores the directory's answers, and offers them again as its lowest source. It also holds
- * which naras the server has withdrawn. It filters nothing: that is the job of the gate.
+ * which naras the server has removed. It filters nothing: that is the job of the gate.
  *
  * Invariants:
  * 1. A name has at most one record. It is created when the nara is online or retained, and deleted
  *    when the name has another key.
  * 2. Once the residents have listed the village, only its naras and retained ones have a record.
- * 3. A withdrawal belongs to a key. The name decides only where a key is unknown, because a name can
+ * 3. A removal belongs to a key. The name decides only where a key is unknown, because a name can
  *    pass to another key.
  * 4. A deleted nara has no record, whatever arrives later.
  * 5. Both are bounded. A full cache evicts passers-by first, then regulars, and never a nara that is
@@ -31,11 +31,11 @@ import { isRegular } from "../base/regulars.ts";
 import { openCacheStore } from "./cache-store.ts";
 import {
   type CachedNara,
-  indexWithdrawals,
+  indexRemovals,
   isRecent,
-  type Withdrawal,
-  type WithdrawalReason,
-  withdrawalIdOf,
+  type Removal,
+  type RemovalReason,
+  removalIdOf,
 } from "./cached-naras.ts";
 
 export interface NaraCache {
@@ -51,24 +51,24 @@ export interface NaraCache {
   isVillageListed(): boolean;
   /** Calls a listener with the name of a record that was added, changed or deleted. */
   onChange(listener: (name: string) => void): Cancel;
-  withdrawalOf(nara: {
+  removalOf(nara: {
     readonly name?: string | undefined;
     readonly key?: string | undefined;
-  }): WithdrawalReason | undefined;
-  /** Records what the server says about a nara. Undefined lifts a withdrawal. */
-  setWithdrawal(nara: WithdrawnNara, reason: WithdrawalReason | undefined): void;
-  /** Subscribes to withdrawals that are set, lifted or read from the store. */
-  onWithdrawal(listener: (nara: WithdrawnNara) => void): Cancel;
+  }): RemovalReason | undefined;
+  /** Records what the server says about a nara. Undefined lifts a removal. */
+  setRemoval(nara: RemovedNara, reason: RemovalReason | undefined): void;
+  /** Subscribes to removals that are set, lifted or read from the store. */
+  onRemoval(listener: (nara: RemovedNara) => void): Cancel;
 }
 
-interface WithdrawnNara {
+interface RemovedNara {
   readonly name: string;
   readonly key: string | undefined;
 }
 
 /** Room for the maximum number of friends, and for as many others. */
 export const maxCachedNaras = 200;
-export const maxWithdrawals = 2000;
+export const maxRemovals = 2000;
 /** A later sighting alone changes a record at most this often, so that heartbeats cause no writes. */
 const sightingStepMs = 300_000;
 
@@ -79,17 +79,17 @@ export const naraCacheService: Service<NaraCache> = builtInService({
     const { directory } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
     const records = new Map<string, CachedNara>();
-    const withdrawals = indexWithdrawals();
+    const removals = indexRemovals();
     const changes = createListeners<string>(nara.log);
-    const withdrawalChanges = createListeners<WithdrawnNara>(nara.log);
+    const removalChanges = createListeners<RemovedNara>(nara.log);
     let retainedKeys: ReadonlySet<string> = new Set();
     let isVillageListed = false;
 
     const store = openCacheStore(nara, device, (stored) => {
-      for (const { name, key, ...rest } of stored.withdrawals) {
-        if (store.isChanged(withdrawalIdOf({ name, key }))) continue;
-        withdrawals.set(withdrawalIdOf({ name, key }), { name, key, ...rest });
-        withdrawalChanges.notify({ name, key });
+      for (const { name, key, ...rest } of stored.removals) {
+        if (store.isChanged(removalIdOf({ name, key }))) continue;
+        removals.set(removalIdOf({ name, key }), { name, key, ...rest });
+        removalChanges.notify({ name, key });
       }
       for (const record of stored.naras) restore(record);
       review();
@@ -129,7 +129,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
     };
 
     const isDeleted = (name: string, key: string): boolean =>
-      withdrawals.reasonFor(name, key) === "deleted";
+      removals.reasonFor(name, key) === "deleted";
 
     /** Invariants 1, 2, 4 and 7. */
     const isObsolete = ({ name, publicKey, character }: CachedNara): boolean => {
@@ -156,25 +156,25 @@ export const naraCacheService: Service<NaraCache> = builtInService({
       for (const { name } of [...records.values(), ...presence.neighbours()]) update(name);
     };
 
-    const changeWithdrawal = (id: string, withdrawal: Withdrawal | undefined): void => {
-      withdrawals.set(id, withdrawal);
-      store.put(id, withdrawal);
+    const changeRemoval = (id: string, removal: Removal | undefined): void => {
+      removals.set(id, removal);
+      store.put(id, removal);
     };
 
-    const setWithdrawal: NaraCache["setWithdrawal"] = ({ name, key }, reason) => {
-      const [id, idOfName] = [withdrawalIdOf({ name, key }), withdrawalIdOf({ name })];
-      const learnsKey = id !== idOfName && withdrawals.byId.has(idOfName);
-      if (store.isLoaded() && withdrawals.byId.get(id)?.reason === reason && !learnsKey) return;
-      if (learnsKey) changeWithdrawal(idOfName, undefined);
-      changeWithdrawal(id, reason && { name, key, reason, atMs: nowMs() });
-      for (const oldest of withdrawals.byId.keys()) {
-        if (withdrawals.byId.size <= maxWithdrawals) break;
-        changeWithdrawal(oldest, undefined);
+    const setRemoval: NaraCache["setRemoval"] = ({ name, key }, reason) => {
+      const [id, idOfName] = [removalIdOf({ name, key }), removalIdOf({ name })];
+      const learnsKey = id !== idOfName && removals.byId.has(idOfName);
+      if (store.isLoaded() && removals.byId.get(id)?.reason === reason && !learnsKey) return;
+      if (learnsKey) changeRemoval(idOfName, undefined);
+      changeRemoval(id, reason && { name, key, reason, atMs: nowMs() });
+      for (const oldest of removals.byId.keys()) {
+        if (removals.byId.size <= maxRemovals) break;
+        changeRemoval(oldest, undefined);
       }
       // A key may have records under its earlier names.
       for (const record of records.values()) if (record.publicKey === key) update(record.name);
       update(name);
-      withdrawalChanges.notify({ name, key });
+      removalChanges.notify({ name, key });
     };
 
     presence.onNeighbourChange(({ after }) => update(after.name));
@@ -206,10 +206,10 @@ export const naraCacheService: Service<NaraCache> = builtInService({
       },
       isVillageListed: () => isVillageListed,
       onChange: changes.add,
-      withdrawalOf: ({ name = "", key }: Parameters<NaraCache["withdrawalOf"]>[0]) =>
-        withdrawals.reasonFor(name, key || directory.keyOf(name) || records.get(name)?.publicKey),
-      setWithdrawal,
-      onWithdrawal: withdrawalChanges.add,
+      removalOf: ({ name = "", key }: Parameters<NaraCache["removalOf"]>[0]) =>
+        removals.reasonFor(name, key || directory.keyOf(name) || records.get(name)?.publicKey),
+      setRemoval,
+      onRemoval: removalChanges.add,
       start: () => void store.load(),
       stop: store.stop,
     };

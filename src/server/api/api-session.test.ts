@@ -27,7 +27,7 @@ test("a request is charged to its client IP until its handler and its background
   const seed = new Uint8Array(32);
   const publicKey = encodeBase64(createNobleCrypto().keyPair(seed).publicKey);
   const { clientIp } = createTestClientIp({ memoryBytes: 2_000_000 }, memory);
-  const api = { handle, onMail: vi.fn(), onWithdrawals: vi.fn(), stop: vi.fn() };
+  const api = { handle, onMail: vi.fn(), onRemovals: vi.fn(), stop: vi.fn() };
   const { serve, sessionKey } = openApiSession(
     api,
     { name: "eve", publicKey, village: 1 },

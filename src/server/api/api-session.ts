@@ -15,7 +15,7 @@ import {
   focusStatus,
   mailNotificationHead,
   maxApiBodyBytes,
-  withdrawalsNotificationHead,
+  removalsNotificationHead,
 } from "../../tunnel/relay-requests.ts";
 import type { ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
@@ -97,12 +97,12 @@ export function openApiSession(
     sessionKey: publicKey.export({ format: "der", type: "spki" }).subarray(-32),
     attach(send) {
       const mail = api.onMail(nara.publicKey, () => sendMailNotification(send));
-      const stopWithdrawals = api.onWithdrawals((changed) =>
-        contain(() => send(withdrawalsNotificationHead, encodeJson(changed))),
+      const stopRemovals = api.onRemovals((changed) =>
+        contain(() => send(removalsNotificationHead, encodeJson(changed))),
       );
       return () => {
         mail.cancel();
-        stopWithdrawals();
+        stopRemovals();
       };
     },
     async serve(sequence, body) {

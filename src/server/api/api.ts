@@ -17,7 +17,7 @@ import { canonicalBase64 } from "../../nara/codec/base64.ts";
 import type { Warn } from "../../relay/base/context.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import type { Withdrawals } from "../access/withdrawals.ts";
+import type { Removals } from "../access/removals.ts";
 import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
@@ -53,7 +53,7 @@ export interface ApiDeps
   /** Selects the methods to serve. Without `sync`, the stored copies are deleted too. */
   readonly capabilities: Capabilities;
   readonly erasures: Pick<Erasures, "hasKey" | "erase">;
-  readonly withdrawals: Pick<Withdrawals, "find" | "onChange">;
+  readonly removals: Pick<Removals, "find" | "onChange">;
   /**
    * Returns and resets the number of pats that the nara with this key has received. A pat is a
    * click on the nara where a website embeds it.
@@ -69,7 +69,7 @@ export interface Api {
   handle(caller: ApiCaller, method: string, params: unknown): Promise<Result<unknown, ApiError>>;
   /** Subscribes to the new-mail notifications for a public key. */
   readonly onMail: MailNotifications["subscribe"];
-  readonly onWithdrawals: Withdrawals["onChange"];
+  readonly onRemovals: Removals["onChange"];
   stop(): void;
 }
 
@@ -84,8 +84,8 @@ export function createApi(deps: ApiDeps): Api {
     ...(capabilities.has("reports") && createAbuseReportHandlers(deps)),
     ...(isSyncEnabled && createSyncHandlers({ ...deps, renewRegistration })),
     ...(isSyncEnabled && createRecoveryHandlers({ ...deps, renewRegistration })),
-    "directory.withdrawals": async ({ fingerprints }, { mayRequest }) =>
-      mayRequest(limits.cost.lookUp) ? ok(deps.withdrawals.find(fingerprints)) : err("unavailable"),
+    "directory.removals": async ({ fingerprints }, { mayRequest }) =>
+      mayRequest(limits.cost.lookUp) ? ok(deps.removals.find(fingerprints)) : err("unavailable"),
     "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),
     async "nara.erase"(_params, { name, key, quota }) {
       // A tunnel can outlast its reservation, and must not erase the name's next owner.
@@ -120,7 +120,7 @@ export function createApi(deps: ApiDeps): Api {
     handle: async (caller, method, params) =>
       isMethod(method) ? dispatch(caller, method, params) : err("unsupported"),
     onMail: notifications.subscribe,
-    onWithdrawals: deps.withdrawals.onChange,
+    onRemovals: deps.removals.onChange,
     stop: notifications.stop,
   };
 }

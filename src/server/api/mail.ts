@@ -63,7 +63,7 @@ export interface UnseenMail {
   /** The rate limit of the sender's client IP. */
   readonly mayRequest: ApiCaller["mayRequest"];
   /** Returns whether the sender has been blocked or erased by now. */
-  isSenderWithdrawn?(): boolean;
+  isSenderRemoved?(): boolean;
   /** Asks the recipient's nara whether a page has the focus by now. */
   isFocused?(): Promise<boolean>;
 }
@@ -198,10 +198,10 @@ export function createMailHandlers(
     to: string,
     unseen: UnseenMail | undefined,
   ): Promise<void> => {
-    const isSenderWithdrawn = () => deps.blocklist.hasNara(name, key) || deps.erasures.hasKey(key);
+    const isSenderRemoved = () => deps.blocklist.hasNara(name, key) || deps.erasures.hasKey(key);
     const isFocused = () => notifications.send(to);
     if (!(await isFocused()) && unseen !== undefined)
-      await deps.notify?.({ ...unseen, isFocused, isSenderWithdrawn });
+      await deps.notify?.({ ...unseen, isFocused, isSenderRemoved });
   };
 
   const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<void> => {

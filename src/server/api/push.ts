@@ -68,7 +68,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
 
   const attempt = async ({ id, endpoint, mail }: PushDelivery): Promise<PushResult> => {
     const { to, from, notice, arrivedAtMs } = mail;
-    if ((await notified.get(id)) !== undefined || mail.isSenderWithdrawn?.())
+    if ((await notified.get(id)) !== undefined || mail.isSenderRemoved?.())
       return { type: "suppressed" };
     if (!mail.mayRequest(limits.cost.push))
       return { type: "transient", reason: "the sender's rate limit" };

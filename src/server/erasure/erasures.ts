@@ -33,7 +33,7 @@ import {
 export interface Erasures extends NaraSet, ErasedNaras {
   /** The store that the rest of the server must use. It hides the data of erased naras. */
   readonly store: Store;
-  /** Returns whether the name or key with this fingerprint (app/base/withdrawals.ts) is erased. */
+  /** Returns whether the name or key with this fingerprint (app/base/removals.ts) is erased. */
   hasFingerprint(fingerprint: string): boolean;
   /** Like `onChange`, with the fingerprints of the new tombstones. */
   onErased(listener: (fingerprints: readonly string[]) => void): Cancel;

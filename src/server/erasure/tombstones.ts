@@ -12,7 +12,7 @@
  */
 
 import { sha256Hex } from "#sha256";
-import { fingerprintLength } from "../../app/base/withdrawals.ts";
+import { fingerprintLength } from "../../app/base/removals.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";

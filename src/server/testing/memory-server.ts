@@ -2,8 +2,8 @@
 
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto } from "../../adapters/crypto/server-crypto.ts";
+import type { ChangedFingerprints } from "../../app/base/removals.ts";
 import type { ServerApi } from "../../app/base/server-api.ts";
-import type { ChangedFingerprints } from "../../app/base/withdrawals.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { err } from "../../nara/base/result.ts";
 import { emptyBlocklist } from "../../relay/admission/blocklist.ts";
@@ -55,7 +55,7 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
       erase: (nara, quota) => eraseNara({ store, bus, clock }, nara, quota),
     },
     blocklist: emptyBlocklist,
-    withdrawals: { find: () => ({ blocked: [], deleted: [] }), onChange: () => () => {} },
+    removals: { find: () => ({ blocked: [], deleted: [] }), onChange: () => () => {} },
     takePats: async () => 0,
     ...options,
   });
@@ -75,14 +75,14 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
   ): MemoryConnection {
     const { name, key, quota = createDailyQuota(clock) } = nara;
     const [changes, newMail] = [createListeners<void>(), createListeners<void>()];
-    const withdrawals = createListeners<ChangedFingerprints>();
-    let session: { caller: ApiCaller; mail: BusSubscription; stopWithdrawals(): void } | undefined;
+    const removals = createListeners<ChangedFingerprints>();
+    let session: { caller: ApiCaller; mail: BusSubscription; stopRemovals(): void } | undefined;
     let isFocused = false;
     return {
       state: () => (session ? "connected" : "disconnected"),
       onStateChange: changes.add,
       onMail: newMail.add,
-      onWithdrawals: withdrawals.add,
+      onRemovals: removals.add,
       setFocused(focused) {
         isFocused = focused;
       },
@@ -101,14 +101,14 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
             newMail.notify();
             return isFocused;
           }),
-          stopWithdrawals: api.onWithdrawals(withdrawals.notify),
+          stopRemovals: api.onRemovals(removals.notify),
         };
         changes.notify();
       },
       disconnect() {
         if (session === undefined) return;
         session.mail.cancel();
-        session.stopWithdrawals();
+        session.stopRemovals();
         session = undefined;
         changes.notify();
       },

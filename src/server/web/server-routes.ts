@@ -3,14 +3,14 @@
 import type { IncomingMessage } from "node:http";
 import { Hono } from "hono";
 import * as v from "valibot";
-import { fingerprintsSchema } from "../../app/base/withdrawals.ts";
+import { fingerprintsSchema } from "../../app/base/removals.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { AccessError, RequestRules } from "../../relay/admission/host-and-origin.ts";
 import type { WebRoutes } from "../../relay/web/web-routes.ts";
 import { pathOf, type WebServerDeps } from "../../relay/web/web-server.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import type { Withdrawals } from "../access/withdrawals.ts";
+import type { Removals } from "../access/removals.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { RecentGuests } from "../residents/recent-guests.ts";
@@ -29,7 +29,7 @@ interface ServerRoutesDeps extends ServerContext {
   readonly pats: PatCounter;
   readonly villages: Pick<Villages, "admit" | "isAllowed">;
   readonly recentGuests: Pick<RecentGuests, "list">;
-  readonly withdrawals: Pick<Withdrawals, "find">;
+  readonly removals: Pick<Removals, "find">;
   /** Returns what the residents know about a nara, for embeds and pictures. */
   findNara(name: string): Promise<EmbeddedNara | undefined>;
   /** Renders `/metrics`. Undefined if that endpoint is disabled. */
@@ -55,11 +55,11 @@ export function createServerRoutes(
     return json(guests, 200, { "cache-control": "no-store" });
   });
   // Naras in a website village have no tunnel, and so no server API.
-  routes.get("/village/:name/withdrawals", ({ req, env, json, body }) => {
+  routes.get("/village/:name/removals", ({ req, env, json, body }) => {
     const fingerprints = req.query("of")?.split(".");
     if (!v.is(fingerprintsSchema, fingerprints)) return body(null, 400);
     if (!env.clientIp.mayRequest(limits.cost.lookUp)) return body(null, 429);
-    return json(deps.withdrawals.find(fingerprints), 200, { "cache-control": "no-store" });
+    return json(deps.removals.find(fingerprints), 200, { "cache-control": "no-store" });
   });
   routes.route("/", createEmbedNews(deps));
   routes.route("/", createPatRoute(deps, deps.pats));

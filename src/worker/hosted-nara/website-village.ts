@@ -1,7 +1,7 @@
 /** The service of a nara that is in a website village, whether as a guest or brought by its user. */
 
-import { fingerprintOf, withdrawalsSchema } from "../../app/base/withdrawals.ts";
-import { withdrawalsService } from "../../app/services/withdrawals.ts";
+import { fingerprintOf, removalsSchema } from "../../app/base/removals.ts";
+import { removalsService } from "../../app/services/removals.ts";
 import { sleepingGuestSchema } from "../../app/view/sleeping-guest.ts";
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../nara/base/result.ts";
@@ -13,40 +13,37 @@ import { presenceService } from "../../nara/services/presence/presence.ts";
 import { fetchText } from "../base/own-server.ts";
 
 /** Without a tunnel, no notification tells of a block of a guest who has already left. */
-const withdrawalsPollMs = 60_000;
+const removalsPollMs = 60_000;
 
 const fetchOfVillage = (village: string, path: string) =>
   fetchText(`village/${encodeURIComponent(village)}/${path}`);
 
-/** Makes a nara without a tunnel ask over HTTP whom the server has withdrawn. */
-const websiteWithdrawalsService = (village: string | undefined) =>
+/** Makes a nara without a tunnel ask over HTTP whom the server has removed. */
+const websiteRemovalsService = (village: string | undefined) =>
   builtInService({
-    name: "website-withdrawals",
-    needs: { withdrawals: withdrawalsService, presence: presenceService },
-    setup(nara, { withdrawals, presence }) {
+    name: "website-removals",
+    needs: { removals: removalsService, presence: presenceService },
+    setup(nara, { removals, presence }) {
       if (village === undefined) return {};
-      withdrawals.useServer({
+      removals.useServer({
         isConnected: () => true,
         minIntervalMs: 5000,
         async find(fingerprints) {
-          const response = await fetchOfVillage(
-            village,
-            `withdrawals?of=${fingerprints.join(".")}`,
-          );
-          const found = parseJsonAs(withdrawalsSchema, response?.text);
+          const response = await fetchOfVillage(village, `removals?of=${fingerprints.join(".")}`);
+          const found = parseJsonAs(removalsSchema, response?.text);
           return found === undefined ? err("unavailable") : ok(found);
         },
       });
       // The server disconnects a guest that is blocked, so each departure may be a block.
       presence.onNeighbourChange(({ before, after }) => {
         if (before && isOnline(before) && !isOnline(after))
-          withdrawals.recheck([fingerprintOf(after.name)]);
+          removals.recheck([fingerprintOf(after.name)]);
       });
       return {
         start: () =>
           void nara.every(
-            () => withdrawalsPollMs,
-            () => withdrawals.recheck("all"),
+            () => removalsPollMs,
+            () => removals.recheck("all"),
           ),
       };
     },
@@ -56,7 +53,7 @@ const websiteWithdrawalsService = (village: string | undefined) =>
 export const websiteVillageService = (village: string | undefined) =>
   builtInService({
     name: "website-village",
-    needs: { withdrawals: websiteWithdrawalsService(village) },
+    needs: { removals: websiteRemovalsService(village) },
     setup: ({ clock, projections }) => ({
       commands: {
         /** Returns the website's recent guests, regulars first. Some of them may be awake. */

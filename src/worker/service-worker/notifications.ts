@@ -10,7 +10,7 @@ import { createSystemClock } from "../../adapters/clock.ts";
 import { asDeviceEntries, createIndexedDbStore, type Database } from "../../adapters/database.ts";
 import type { DeviceStore } from "../../app/base/app-ports.ts";
 import { defaultStrangerPolicy, standingOf, visibilityOf } from "../../app/gate/standing.ts";
-import { indexWithdrawals, readCache } from "../../app/services/cached-naras.ts";
+import { indexRemovals, readCache } from "../../app/services/cached-naras.ts";
 import { blockedNaras, findFriend, listFriends } from "../../app/services/friends/contacts.ts";
 import { indexConversations, listGames } from "../../app/services/friends/conversations.ts";
 import { currentCard } from "../../app/services/friends/current-card.ts";
@@ -135,13 +135,13 @@ async function readContacts(device: DeviceStore, publicKey: string): Promise<Con
   const conversations = indexConversations(userData);
   const [loaded, cache] = await Promise.all([userData.load(), readCache(device, publicKey)]);
   if (!loaded.ok) throw new Error("the user data cannot be read");
-  const withdrawals = indexWithdrawals(cache.withdrawals);
+  const removals = indexRemovals(cache.removals);
   const records = new Map(cache.naras.map((record) => [record.name, record]));
   const blocked = userData.entries(blockedNaras);
   const standing = ({ name, key = records.get(name)?.publicKey }: Sender) =>
     standingOf({
       isBlockedByUser: blocked.some((entry) => (key ? entry[0] === key : entry[1] === name)),
-      withdrawal: withdrawals.reasonFor(name, key),
+      removal: removals.reasonFor(name, key),
       isFriend: key !== undefined && findFriend(userData, key) !== undefined,
     });
   const friends = listFriends(userData)

@@ -105,7 +105,7 @@ test("a notification names nobody who is blocked or deleted, with or without a k
   const titles = () => Promise.all([titleOfPush(), titleOfPush({ name: "ben" })]);
   const general = Array(2).fill(await titleOfPush({}));
   for (const reason of ["blocked", "deleted", undefined] as const) {
-    ana.runtime.apiOf(naraCacheService).setWithdrawal({ name: "ben", key: benKey }, reason);
+    ana.runtime.apiOf(naraCacheService).setRemoval({ name: "ben", key: benKey }, reason);
     await clock.pass({ seconds: 1 });
     expect(await titles()).toEqual(reason ? general : ["A letter from Ben", "A letter from ben"]);
   }

@@ -82,12 +82,12 @@ test("another key gets neither the face nor the nickname of a name's former owne
 test("a deleted nara's nickname leaves the device for good, and its name is free for another key", async () => {
   const { clock, open, close, joinAsBen, deviceStore, seen } = await meetAmongPeers();
   const first = await open();
-  cacheOf(first).setWithdrawal({ name: "ben", key: seen.publicKey }, "deleted");
+  cacheOf(first).setRemoval({ name: "ben", key: seen.publicKey }, "deleted");
   await close(first);
   const page = await open();
-  expect(cacheOf(page).withdrawalOf({ name: "ben" })).toBe("deleted");
-  expect(cacheOf(page).withdrawalOf({ key: seen.publicKey })).toBe("deleted");
-  expect(cacheOf(page).withdrawalOf({ name: "ben", key: "another" })).toBeUndefined();
+  expect(cacheOf(page).removalOf({ name: "ben" })).toBe("deleted");
+  expect(cacheOf(page).removalOf({ key: seen.publicKey })).toBe("deleted");
+  expect(cacheOf(page).removalOf({ name: "ben", key: "another" })).toBeUndefined();
   joinAsBen("Ben");
   await clock.pass({ minutes: 2 });
   expect(await storedIn(deviceStore)).not.toContain("Ben");
@@ -251,7 +251,7 @@ test("whatever fails meanwhile, the last word on each nara is stored once the de
         const nara = await openIdle(device, clock);
         for (const { name, reason, ...next } of steps) {
           isFailing = next.isFailing;
-          cacheOf(nara).setWithdrawal({ name, key: `key of ${name}` }, reason);
+          cacheOf(nara).setRemoval({ name, key: `key of ${name}` }, reason);
           expected.set(name, reason);
           await clock.pass({ ms: 1 });
         }
@@ -259,7 +259,7 @@ test("whatever fails meanwhile, the last word on each nara is stored once the de
         await clock.pass({ minutes: 1 });
       }
       const cache = cacheOf(await openIdle(stored, clock));
-      for (const [name, reason] of expected) expect(cache.withdrawalOf({ name })).toBe(reason);
+      for (const [name, reason] of expected) expect(cache.removalOf({ name })).toBe(reason);
     }),
     { seed: 1, numRuns: 40 },
   );

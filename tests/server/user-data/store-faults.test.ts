@@ -189,8 +189,8 @@ async function expectCorrectOrError(
 
 type AtLeastOne<Case> = readonly [Case, ...Case[]];
 
-/** The server has its withdrawals in memory. */
-type StoreMethod = Exclude<ApiMethod, "directory.withdrawals">;
+/** The server has its removals in memory. */
+type StoreMethod = Exclude<ApiMethod, "directory.removals">;
 
 /** Alice's requests. The type requires every method that uses the store. */
 const requests: { readonly [Method in StoreMethod]: AtLeastOne<ApiParams<Method>> } = {

@@ -24,10 +24,10 @@ import { type UserData, userDataService } from "../../user-data/user-data.ts";
 import { listFriends } from "../friends/contacts.ts";
 import { messages } from "../friends/conversations.ts";
 import { gateService, type NaraGate } from "../gate.ts";
+import { removalsService } from "../removals.ts";
 import { albumItems } from "../user-data/album.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
 import { plantDays } from "../user-data/plant.ts";
-import { withdrawalsService } from "../withdrawals.ts";
 import {
   type Companion,
   companionSchema,
@@ -82,9 +82,9 @@ export const dreamsService = builtInService({
     sync: deviceSyncService,
     userData: userDataService,
     ports: appPorts,
-    withdrawals: withdrawalsService,
+    removals: removalsService,
   },
-  setup(nara, { gate, presence, sync, userData, ports, withdrawals }) {
+  setup(nara, { gate, presence, sync, userData, ports, removals }) {
     const { me, personality } = nara;
     const { server } = ports;
     /** The day of the current visit. */
@@ -104,7 +104,7 @@ export const dreamsService = builtInService({
         name,
         key: undefined,
       }));
-    userData.watch(dreams, withdrawals.addSource(listCompanions));
+    userData.watch(dreams, removals.addSource(listCompanions));
 
     const pull = async (): Promise<void> => {
       let unsubscribe: Cancel | undefined;

@@ -1,5 +1,5 @@
 /**
- * Keeps the contacts in step with the server's withdrawals. A friend's deletion is user data, so that
+ * Keeps the contacts in step with the server's removals. A friend's deletion is user data, so that
  * it reaches all devices, and outlasts the server's tombstone. The conversation is not touched.
  */
 
@@ -7,7 +7,7 @@ import type { ApiOf } from "../../../nara/runtime/service.ts";
 import { type Collection, recordKey, timestampMsOf } from "../../user-data/records.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
 import type { NaraCache } from "../nara-cache.ts";
-import type { withdrawalsService } from "../withdrawals.ts";
+import type { removalsService } from "../removals.ts";
 import {
   blockedCards,
   blockedNaras,
@@ -23,13 +23,13 @@ import {
 
 interface DeletedFriendsDeps {
   readonly cache: NaraCache;
-  readonly withdrawals: Pick<ApiOf<typeof withdrawalsService>, "addSource">;
+  readonly removals: Pick<ApiOf<typeof removalsService>, "addSource">;
 }
 
 /** Call it in a service's `setup`. */
 export function followDeletedFriends(
   nara: FriendsContext,
-  { cache, withdrawals }: DeletedFriendsDeps,
+  { cache, removals }: DeletedFriendsDeps,
 ) {
   const { userData } = nara;
   const listContacts = () => [
@@ -52,7 +52,7 @@ export function followDeletedFriends(
   /** Marks a deleted nara, and removes its nickname from every stored card. It is idempotent. */
   const applyDeletion = (key: string): void => {
     const isMarked = (): boolean => userData.get(deletedFriends, key) !== undefined;
-    if (!isMarked() && cache.withdrawalOf({ key }) !== "deleted") return;
+    if (!isMarked() && cache.removalOf({ key }) !== "deleted") return;
     void userData.update((transaction) => {
       const friend = userData.get(friendships, key);
       if (friend && !isMarked()) transaction.set(deletedFriends, key, true);
@@ -65,19 +65,19 @@ export function followDeletedFriends(
     });
   };
 
-  const onContactsChange = withdrawals.addSource(listContacts);
+  const onContactsChange = removals.addSource(listContacts);
   for (const contacts of [friendships, profiles, blockedNaras, friendRequests])
     userData.watch(contacts, (keys) => {
       onContactsChange();
       keys.forEach(applyDeletion);
     });
-  cache.onWithdrawal(({ key }) => key !== undefined && applyDeletion(key));
+  cache.onRemoval(({ key }) => key !== undefined && applyDeletion(key));
   // The mark may come from another device, or from mail that has bounced.
   userData.watch(deletedFriends, (keys) => {
     for (const key of keys) {
       const card = userData.get(deletedFriends, key) && findFriend(userData, key)?.card;
       if (!card) continue;
-      if (!cache.withdrawalOf(card)) cache.setWithdrawal(card, "deleted");
+      if (!cache.removalOf(card)) cache.setRemoval(card, "deleted");
       applyDeletion(key);
     }
   });
@@ -85,7 +85,7 @@ export function followDeletedFriends(
   return {
     /** A deleted nara can return with its soul once the tombstone has expired. */
     heardFrom(key: string): void {
-      if (userData.get(deletedFriends, key) && !cache.withdrawalOf({ key }))
+      if (userData.get(deletedFriends, key) && !cache.removalOf({ key }))
         void userData.update((transaction) => transaction.delete(deletedFriends, key));
     },
   };

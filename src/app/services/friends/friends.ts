@@ -23,7 +23,7 @@ import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-pic
 import type { Transaction } from "../../user-data/user-data.ts";
 import { gateService } from "../gate.ts";
 import { naraCacheService } from "../nara-cache.ts";
-import { withdrawalsService } from "../withdrawals.ts";
+import { removalsService } from "../removals.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
   blockedCards,
@@ -75,7 +75,7 @@ export const friendsService = builtInService({
     feed: activityFeedService,
     cache: naraCacheService,
     gate: gateService,
-    withdrawals: withdrawalsService,
+    removals: removalsService,
     ...mailSenderNeeds,
   },
   messages: [directMail],
@@ -172,7 +172,7 @@ export const friendsService = builtInService({
           server.onStateChange(onConnectionChange),
           server.onMail(mailReceiver.fetch),
           // The server holds back a blocked nara's mail until the unblock.
-          cache.onWithdrawal((it) => cache.withdrawalOf(it) ?? mailReceiver.fetch()),
+          cache.onRemoval((it) => cache.removalOf(it) ?? mailReceiver.fetch()),
           presence.onNeighbourChange(({ after }) =>
             outbox.neighbourChanged(after.status.publicKey),
           ),
@@ -189,7 +189,7 @@ export const friendsService = builtInService({
       views: { friends: view },
       commands: {
         ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
-        ...conversationCommands(nara, conversations, needs.withdrawals),
+        ...conversationCommands(nara, conversations, needs.removals),
       },
     };
   },
@@ -198,7 +198,7 @@ export const friendsService = builtInService({
 function conversationCommands(
   nara: FriendsContext,
   conversations: Conversations,
-  { validateRecipient }: ApiOf<typeof withdrawalsService>,
+  { validateRecipient }: ApiOf<typeof removalsService>,
 ) {
   const { userData } = nara;
 

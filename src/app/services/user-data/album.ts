@@ -10,7 +10,7 @@ import { service } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
-import { withdrawalsService } from "../withdrawals.ts";
+import { removalsService } from "../removals.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
 
@@ -77,11 +77,11 @@ const narasIn = ({ nara, marks, authorKey }: AlbumItem) => [
 
 export const albumService = service({
   name: "album",
-  needs: { userData: userDataService, withdrawals: withdrawalsService },
-  setup(nara, { userData, withdrawals }) {
+  needs: { userData: userDataService, removals: removalsService },
+  setup(nara, { userData, removals }) {
     const list = (): AlbumItem[] =>
       collections.flatMap((source) => userData.entries(source).map(([, item]) => item));
-    const onNarasChange = withdrawals.addSource(() => list().flatMap(narasIn));
+    const onNarasChange = removals.addSource(() => list().flatMap(narasIn));
     let revision = 0;
     for (const source of collections)
       userData.watch(source, (ids) => {

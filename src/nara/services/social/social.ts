@@ -84,7 +84,7 @@ export interface CooldownStore {
   set(name: string, endsAtMs: number): void;
 }
 
-/** Returns an error if the server has withdrawn the named nara. */
+/** Returns an error if the server has removed the named nara. */
 type TargetValidator = (
   name: string,
 ) => Result<never, { code: "erased-recipient" | "blocked-recipient"; name: string }> | undefined;

@@ -84,7 +84,7 @@ function examplesOf(m: Mutator, me: Attacker): { [Method in ApiMethod]: () => Ap
     }),
     "directory.owners": names,
     "directory.presence": names,
-    "directory.withdrawals": () => ({ fingerprints: [m.text("ab".repeat(8))] }),
+    "directory.removals": () => ({ fingerprints: [m.text("ab".repeat(8))] }),
   };
 }
 

@@ -9,7 +9,7 @@ import { createListeners } from "../../../src/nara/base/listeners.ts";
 import { err } from "../../../src/nara/base/result.ts";
 import { namesIn } from "../../../src/nara/events/sync-event.ts";
 import { createNaraWebApi } from "../../../src/nara/nara-web-api.ts";
-import { openWithdrawals } from "../../../src/server/access/withdrawals.ts";
+import { openRemovals } from "../../../src/server/access/removals.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
 import { singleServerLeases } from "../../../src/server/cluster/leases.ts";
 import { openErasures } from "../../../src/server/erasure/erasures.ts";
@@ -29,8 +29,8 @@ async function startNetwork() {
     hasNara: (...entries: readonly string[]) => entries.some((entry) => blocked.has(entry)),
     onChange: changes.add,
   };
-  const withdrawals = openWithdrawals({ clock, blocklist, erasures });
-  const options = { store: erasures.store, bus, erasures, blocklist, withdrawals };
+  const removals = openRemovals({ clock, blocklist, erasures });
+  const options = { store: erasures.store, bus, erasures, blocklist, removals };
   const post = await startPostNetwork(options, network);
   return {
     ...post,
@@ -49,8 +49,8 @@ async function startNetwork() {
 }
 
 const keyOf = (nara: AppNara): string => nara.runtime.me.publicKey;
-const withdrawalOf = (observer: AppNara, nara: AppNara) =>
-  observer.runtime.apiOf(naraCacheService).withdrawalOf({ name: nara.name, key: keyOf(nara) });
+const removalOf = (observer: AppNara, nara: AppNara) =>
+  observer.runtime.apiOf(naraCacheService).removalOf({ name: nara.name, key: keyOf(nara) });
 const userDataOf = (nara: AppNara): string =>
   JSON.stringify([...nara.runtime.apiOf(userDataService).records.values()]);
 const mentions = (holder: AppNara, name: string) =>
@@ -80,19 +80,19 @@ test.for(["name", "key"] as const)(
     for (const nara of [troll, ben]) await post.close(nara);
 
     await post.setBlocks(target === "name" ? troll.name : keyOf(troll));
-    expect([withdrawalOf(ana, troll), withdrawalOf(ana, ben)]).toEqual(["blocked", undefined]);
+    expect([removalOf(ana, troll), removalOf(ana, ben)]).toEqual(["blocked", undefined]);
     const refusal = { ok: false, error: { code: "blocked-recipient" } };
     expect(await ana.tease("troll")).toMatchObject(refusal);
     expect(await ana.wave("troll")).toMatchObject(refusal);
     const returned = await post.open("ben");
-    expect(withdrawalOf(returned, troll)).toBe("blocked");
+    expect(removalOf(returned, troll)).toBe("blocked");
     expect(await post.during(returned.writeLetter(keyOf(troll), "Hi"))).toMatchObject(refusal);
     await post.close(returned);
 
     await post.setBlocks();
-    expect(withdrawalOf(ana, troll)).toBeUndefined();
+    expect(removalOf(ana, troll)).toBeUndefined();
     const again = await post.open("ben");
-    expect(withdrawalOf(again, troll)).toBeUndefined();
+    expect(removalOf(again, troll)).toBeUndefined();
     expect(again.view().friends.all).toMatchObject([{ name: "troll", standing: "friend" }]);
   },
 );
@@ -167,7 +167,7 @@ test.for(["open", "closed"] as const)(
     const ben = page === "open" ? first : await post.open("ben");
     const deleted = { standing: "deleted", nickname: "", lastLetter: { text: "Goodbye" } };
     expect(ben.view().friends.all).toMatchObject([deleted]);
-    expect(withdrawalOf(ben, ana)).toBe("deleted");
+    expect(removalOf(ben, ana)).toBe("deleted");
     for (const attempt of [
       ben.writeLetter(keyOf(ana), "Are you there?"),
       ben.greetFriend(keyOf(ana), "wave"),
@@ -180,7 +180,7 @@ test.for(["open", "closed"] as const)(
 
     // Another device gets the deletion with the user data, even if it cannot ask.
     await post.close(ben);
-    const wrapServer = observed([], (method) => method === "directory.withdrawals");
+    const wrapServer = observed([], (method) => method === "directory.removals");
     const other = await post.open("ben", { deviceStore: createMemoryDevice(), wrapServer });
     expect(other.view().friends.all).toMatchObject([deleted]);
     // A signed letter holds its sender's card, and must stay as it is to serve as proof.
@@ -192,14 +192,14 @@ test.for(["open", "closed"] as const)(
 
 test("a letter that bounces marks the friend as deleted", async () => {
   const post = await startNetwork();
-  const wrapServer = observed([], (method) => method === "directory.withdrawals");
+  const wrapServer = observed([], (method) => method === "directory.removals");
   const [ana, ben] = [await post.open("ana"), await post.open("ben", { wrapServer })];
   await post.befriend(ana, ben);
   await post.erase(ana);
   expect(ben.view().friends.all[0]?.standing).toBe("friend");
   await post.done(ben.writeLetter(keyOf(ana), "Are you there?"));
   expect(ben.view().friends.all).toMatchObject([{ standing: "deleted", lastSentState: "erased" }]);
-  expect(withdrawalOf(ben, ana)).toBe("deleted");
+  expect(removalOf(ben, ana)).toBe("deleted");
 });
 
 test("a failed request changes nothing and is retried, and only a known nara's change causes one", async () => {
@@ -213,16 +213,16 @@ test("a failed request changes nothing and is retried, and only a known nara's c
   calls.length = 0;
   await post.setBlocks("troll", "somebody-else");
   await post.clock.pass({ minutes: 10 });
-  expect(calls).not.toContain("directory.withdrawals");
+  expect(calls).not.toContain("directory.removals");
 
   isFailing = true;
   await post.setBlocks();
-  expect(calls).toContain("directory.withdrawals");
-  expect(withdrawalOf(ana, troll)).toBe("blocked");
+  expect(calls).toContain("directory.removals");
+  expect(removalOf(ana, troll)).toBe("blocked");
   isFailing = false;
   await post.clock.pass({ seconds: 30 });
-  expect(withdrawalOf(ana, troll)).toBeUndefined();
+  expect(removalOf(ana, troll)).toBeUndefined();
 
   await post.setBlocks("troll", ...Array.from({ length: 300 }, (_, index) => `name-${index}`));
-  expect(withdrawalOf(ana, troll)).toBe("blocked");
+  expect(removalOf(ana, troll)).toBe("blocked");
 });

@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { type ChangedFingerprints, fingerprintOf } from "../../../src/app/base/withdrawals.ts";
+import { type ChangedFingerprints, fingerprintOf } from "../../../src/app/base/removals.ts";
 import { createNara } from "../../../src/library/node.ts";
 import { err } from "../../../src/nara/base/result.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
@@ -26,17 +26,15 @@ test("blocks by command and by file, unblocks and deletions are announced, and c
   const { relay, folder } = await start();
   const { server } = await relay.join("reader");
   const announced: ChangedFingerprints[] = [];
-  server.onWithdrawals((changed) => announced.push(changed));
+  server.onRemovals((changed) => announced.push(changed));
   const [, leaver] = [await relay.join("troll"), await relay.join("leaver")];
   const of = (name: string) => [name, keyOf(name)].map(fingerprintOf);
   const fingerprints = ["troll", "leaver", "listed", "reader"].flatMap(of);
   const expectAfter = async (changed: readonly string[], expected: object) => {
     await eventually(() => expect(announced.flat().sort()).toEqual(changed.toSorted()));
     announced.length = 0;
-    expect(await unwrap(server.request("directory.withdrawals", { fingerprints }))).toEqual(
-      expected,
-    );
-    const path = `/village/blog.example/withdrawals?of=${fingerprints.join(".")}`;
+    expect(await unwrap(server.request("directory.removals", { fingerprints }))).toEqual(expected);
+    const path = `/village/blog.example/removals?of=${fingerprints.join(".")}`;
     expect(JSON.parse((await fetchPath(relay.server, path)).text)).toEqual(expected);
   };
 
@@ -51,10 +49,8 @@ test("blocks by command and by file, unblocks and deletions are announced, and c
   await expectAfter(listed, { blocked: listed, deleted: of("leaver") });
 
   const tooMany = { fingerprints: Array.from({ length: 257 }, () => fingerprintOf("x")) };
-  expect(await server.request("directory.withdrawals", tooMany)).toEqual(err("invalid"));
-  expect((await fetchPath(relay.server, "/village/blog.example/withdrawals?of=x")).status).toBe(
-    400,
-  );
+  expect(await server.request("directory.removals", tooMany)).toEqual(err("invalid"));
+  expect((await fetchPath(relay.server, "/village/blog.example/removals?of=x")).status).toBe(400);
 });
 
 test("a library nara learns that the operator has deleted its friend", async () => {

@@ -1,12 +1,12 @@
 /**
- * Learns which naras the server has withdrawn, and records that in the nara cache. It hides nothing:
+ * Learns which naras the server has removed, and records that in the nara cache. It hides nothing:
  * that is the job of the gate.
  *
  * 1. Every nara that this one knows or holds anything of is checked once per connection, and again
  *    when the server reports a change of its name or key.
  * 2. A block of the name or of the key counts, and wins over a deletion. A deletion counts by key if
  *    the key is known, because the name may have passed to another nara before it was deleted.
- * 3. Only a response changes a withdrawal. A notification is merely a reason to ask.
+ * 3. Only a response changes a removal. A notification is merely a reason to ask.
  * 4. Without a server, nothing is hashed or sent.
  */
 
@@ -18,14 +18,14 @@ import { builtInService } from "../../nara/runtime/service.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 import { socialService } from "../../nara/services/social/social.ts";
 import { appPorts } from "../base/app-ports.ts";
-import type { ApiError } from "../base/server-api.ts";
 import {
   type ChangedFingerprints,
   fingerprintOf,
   maxFingerprints,
-  type WithdrawnFingerprints,
-} from "../base/withdrawals.ts";
-import type { WithdrawalReason } from "./cached-naras.ts";
+  type RemovedFingerprints,
+} from "../base/removals.ts";
+import type { ApiError } from "../base/server-api.ts";
+import type { RemovalReason } from "./cached-naras.ts";
 import { naraCacheService } from "./nara-cache.ts";
 
 export interface KnownNara {
@@ -34,9 +34,9 @@ export interface KnownNara {
 }
 
 /** Where a nara asks: the server API, or HTTP in a website village. */
-export interface WithdrawalsServer {
+export interface RemovalsServer {
   isConnected(): boolean;
-  find(fingerprints: string[]): Promise<Result<WithdrawnFingerprints, ApiError>>;
+  find(fingerprints: string[]): Promise<Result<RemovedFingerprints, ApiError>>;
   /** The minimum time between two checks, so that a busy village causes few requests. */
   readonly minIntervalMs: number;
 }
@@ -52,8 +52,8 @@ const idOf = ({ name, key = "" }: KnownNara): string => `${name} ${key}`;
 const fingerprintsOf = ({ name, key }: KnownNara): string[] =>
   (key === undefined ? [name] : [name, key]).map(fingerprintOf);
 
-export const withdrawalsService = builtInService({
-  name: "withdrawals",
+export const removalsService = builtInService({
+  name: "removals",
   needs: {
     ports: appPorts,
     cache: naraCacheService,
@@ -62,9 +62,9 @@ export const withdrawalsService = builtInService({
   },
   setup(nara, { ports, cache, presence, social }) {
     const { clock, keyring } = nara;
-    let server: WithdrawalsServer = {
+    let server: RemovalsServer = {
       isConnected: () => ports.server.state() === "connected",
-      find: (fingerprints) => ports.server.request("directory.withdrawals", { fingerprints }),
+      find: (fingerprints) => ports.server.request("directory.removals", { fingerprints }),
       minIntervalMs: 1000,
     };
     /** The fingerprints of each nara whose check is current or under way, by `idOf`. */
@@ -100,7 +100,7 @@ export const withdrawalsService = builtInService({
       const found = await server.find(asked.flatMap(({ fingerprints }) => fingerprints));
       if (found.ok)
         for (const { known, fingerprints } of asked)
-          cache.setWithdrawal(known, reasonIn(found.value, fingerprints));
+          cache.setRemoval(known, reasonIn(found.value, fingerprints));
       if (found.ok || found.error === "unsupported") return true;
       for (const known of batch) checked.delete(idOf(known));
       return false;
@@ -142,16 +142,16 @@ export const withdrawalsService = builtInService({
       }
     };
 
-    /** Returns why nothing can be sent to a nara, or undefined if it is not withdrawn. */
+    /** Returns why nothing can be sent to a nara, or undefined if it is not removed. */
     const validateRecipient = ({ name, key }: KnownNara) => {
-      const reason = cache.withdrawalOf({ name, key });
+      const reason = cache.removalOf({ name, key });
       if (reason === undefined) return undefined;
       return err({ code: reason === "deleted" ? "erased-recipient" : "blocked-recipient", name });
     };
 
     social.setTargetValidator((name) => validateRecipient(withKey(name)));
-    cache.onWithdrawal((known) => {
-      if (cache.withdrawalOf(known) === "blocked") blocked.set(idOf(known), known);
+    cache.onRemoval((known) => {
+      if (cache.removalOf(known) === "blocked") blocked.set(idOf(known), known);
       else blocked.delete(idOf(known));
     });
     cache.onChange(check);
@@ -174,13 +174,13 @@ export const withdrawalsService = builtInService({
         return check;
       },
       /** Replaces the server API, for a nara that has no tunnel. Call it in `setup`. */
-      useServer(replacement: WithdrawalsServer): void {
+      useServer(replacement: RemovalsServer): void {
         server = replacement;
       },
       start() {
         subscriptions = [
           ports.server.onStateChange(() => recheck("all")),
-          ports.server.onWithdrawals(recheck),
+          ports.server.onRemovals(recheck),
           nara.every(
             () => recheckIntervalMs,
             () => recheck("all"),
@@ -199,9 +199,9 @@ export const withdrawalsService = builtInService({
 
 /** @param fingerprints of a nara's name, and then of its key, if that is known */
 function reasonIn(
-  { blocked, deleted }: WithdrawnFingerprints,
+  { blocked, deleted }: RemovedFingerprints,
   fingerprints: readonly string[],
-): WithdrawalReason | undefined {
+): RemovalReason | undefined {
   if (fingerprints.some((it) => blocked.includes(it))) return "blocked";
   return deleted.some((it) => it === fingerprints.at(-1)) ? "deleted" : undefined;
 }

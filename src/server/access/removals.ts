@@ -1,6 +1,6 @@
 /**
- * Tells naras which others this server has withdrawn, because they are erased or blocked
- * (app/base/withdrawals.ts). Every server of a cluster has all blocks and tombstones in memory, so it
+ * Tells naras which others this server has removed, because they are erased or blocked
+ * (app/base/removals.ts). Every server of a cluster has all blocks and tombstones in memory, so it
  * responds without the store, and notifies only its own connections.
  */
 
@@ -8,19 +8,19 @@ import {
   type ChangedFingerprints,
   fingerprintOf,
   maxFingerprints,
-  type WithdrawnFingerprints,
-} from "../../app/base/withdrawals.ts";
+  type RemovedFingerprints,
+} from "../../app/base/removals.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { ServerBlocklist } from "./blocklist.ts";
 
-export interface Withdrawals {
-  find(fingerprints: readonly string[]): WithdrawnFingerprints;
+export interface Removals {
+  find(fingerprints: readonly string[]): RemovedFingerprints;
   /** Subscribes to erasures, blocks and unblocks, which are coalesced. */
   onChange(listener: (changed: ChangedFingerprints) => void): Cancel;
   stop(): void;
 }
 
-export interface WithdrawalsDeps {
+export interface RemovalsDeps {
   readonly clock: Pick<Clock, "after" | "yieldToEventLoop">;
   readonly blocklist: Pick<ServerBlocklist, "naras" | "onChange">;
   readonly erasures: {
@@ -38,7 +38,7 @@ const coalesceMs = 200;
 const intervalPerListenerMs = 1;
 const listenersPerTurn = 100;
 
-export function openWithdrawals({ clock, blocklist, erasures }: WithdrawalsDeps): Withdrawals {
+export function openRemovals({ clock, blocklist, erasures }: RemovalsDeps): Removals {
   const listeners = new Set<(changed: ChangedFingerprints) => void>();
   const readBlocked = () => new Set([...blocklist.naras()].map(fingerprintOf));
   let blocked = readBlocked();

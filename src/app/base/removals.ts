@@ -1,5 +1,5 @@
 /**
- * How a nara and its server talk about withdrawn naras: those that have been deleted, or that the
+ * How a nara and its server talk about removed naras: those that have been deleted, or that the
  * operator has blocked (docs/reference/tunnel.md §6). The server has only hashes of deleted naras,
  * so it cannot list them. Both sides therefore refer to a name or a public key by its fingerprint.
  */
@@ -21,12 +21,12 @@ export const fingerprintsSchema = v.pipe(
   v.maxLength(maxFingerprints),
 );
 
-/** Those of the requested fingerprints that belong to withdrawn naras. */
-export const withdrawalsSchema = v.object({
+/** Those of the requested fingerprints that belong to removed naras. */
+export const removalsSchema = v.object({
   blocked: fingerprintsSchema,
   deleted: fingerprintsSchema,
 });
-export type WithdrawnFingerprints = v.InferOutput<typeof withdrawalsSchema>;
+export type RemovedFingerprints = v.InferOutput<typeof removalsSchema>;
 
 /** The fingerprints whose state has changed, or "all" if they are too many to list. */
 export type ChangedFingerprints = readonly string[] | "all";

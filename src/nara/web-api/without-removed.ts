@@ -1,4 +1,4 @@
-/** Gives the routes of a resident's web API a world without the naras that its server has withdrawn. */
+/** Gives the routes of a resident's web API a world without the naras that its server has removed. */
 
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { TeasePartner } from "../projections/projections.ts";
@@ -10,22 +10,22 @@ type ShownState = Pick<
   "ledger" | "lives" | "projections" | "neighbour" | "neighbours" | "journeys"
 >;
 
-export function withoutWithdrawn(
+export function withoutRemoved(
   { ledger, lives, projections, neighbour, neighbours, journeys }: ShownState,
-  isWithdrawn: (name: string) => boolean,
+  isRemoved: (name: string) => boolean,
 ): ShownState {
   const { clout, teases } = projections;
-  const isShown = (event: SyncEvent): boolean => !namesIn(event).some(isWithdrawn);
+  const isShown = (event: SyncEvent): boolean => !namesIn(event).some(isRemoved);
   const shownOf = (byName: ReadonlyMap<string, number>) =>
-    new Map([...byName].filter(([name]) => !isWithdrawn(name)));
+    new Map([...byName].filter(([name]) => !isRemoved(name)));
   const shownPartner = (partner: TeasePartner | undefined) =>
-    partner && isWithdrawn(partner.name) ? undefined : partner;
-  /** A withdrawn nara gets the response for a name that nobody has. */
-  const masked = (name: string): string => (isWithdrawn(name) ? "" : name);
+    partner && isRemoved(partner.name) ? undefined : partner;
+  /** A removed nara gets the response for a name that nobody has. */
+  const masked = (name: string): string => (isRemoved(name) ? "" : name);
   return {
     neighbour: (name) => neighbour(masked(name)),
-    neighbours: () => neighbours().filter(({ name }) => !isWithdrawn(name)),
-    journeys: () => journeys().filter((card) => !hopsOf(card).some((hop) => isWithdrawn(hop.nara))),
+    neighbours: () => neighbours().filter(({ name }) => !isRemoved(name)),
+    journeys: () => journeys().filter((card) => !hopsOf(card).some((hop) => isRemoved(hop.nara))),
     ledger: {
       ...ledger,
       get: (id) => [ledger.get(id)].find((event) => event && isShown(event)),
@@ -38,7 +38,7 @@ export function withoutWithdrawn(
       onAdd: (listener) => ledger.onAdd((added) => isShown(added.event) && listener(added)),
     },
     lives: {
-      names: () => [...lives.names()].filter((name) => !isWithdrawn(name)),
+      names: () => [...lives.names()].filter((name) => !isRemoved(name)),
       lifeOf: (name) => lives.lifeOf(masked(name)),
       trustedEventsAbout: (name) => lives.trustedEventsAbout(masked(name)),
     },
