@@ -117,6 +117,7 @@ export const fromReturnedCard = (card: CompletedPostcard, myName: string): SeenC
   atMs: card.homeAtMs,
   actor: myName,
   isMine: true,
+  isHearsay: false,
   card,
 });
 

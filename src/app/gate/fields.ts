@@ -17,6 +17,8 @@ export interface Field {
   /** How the nara that wrote the record may be shown. */
   readonly author: Visibility;
   mayName(name: string): boolean;
+  /** Returns whether a name is that of a known nara, or has only words from the fixed lists. */
+  exists(name: string): boolean;
   /** Like `mayName`, for the nara that the record is about. */
   mayNameSubject(name: string): boolean;
   /** Returns how a nara could be shown if the user had not blocked it. */
@@ -36,8 +38,8 @@ type TextRule = (text: string, field: Field) => string;
 
 const mask = "?";
 
-/** Text that no other nara can choose, or that only identifies something and is never shown. */
-const plain: TextRule = (text) => text;
+/** Text that only identifies or proves something, and is never shown as words. */
+const token: TextRule = (text) => text;
 
 /** The nara that a record is about. */
 const subject: TextRule = (name, field) => {
@@ -60,11 +62,13 @@ const matching = (form: RegExp): TextRule => formed((text) => (form.test(text) ?
 const emoji = formed((text) =>
   text.replace(/(?!\p{VS}|\u200d|\p{Emoji_Modifier})\P{Extended_Pictographic}/gu, ""),
 );
-const knownStamp = formed((stamp) => stamps.find((known) => known === stamp) ?? stamps[0]);
 const naraId = matching(/^[1-9A-HJ-NP-Za-km-z]{42,44}$/);
 const eventId: TextRule = (id) => (/^[\da-f]+$/.test(id) ? id : "");
 const colour: TextRule = (text, { author }) =>
   author.place !== "no" && /^#[\da-f]{6}$/i.test(text) ? text : "";
+
+/** Free text that no view can fold. */
+const unfolded: TextRule = (text, { author }) => (author.text === "shown" ? text : "");
 
 /** Text that is already behind a tap, or that the user has read. */
 const opened: TextRule = (text, { author }) => (author.text === "removed" ? "" : text);
@@ -95,7 +99,7 @@ const rules = {
   /** A postcard's text. The user has read a card that has an `answer`. */
   message(message, field) {
     const { record, author } = field;
-    if (record.from === undefined || author.text === "shown") return message;
+    if (author.text === "shown") return message;
     if (author.text === "removed") field.omit();
     else if (record.answer !== undefined) return message;
     else field.set({ foldedMessage: message });
@@ -112,17 +116,18 @@ const rules = {
   },
   foldedMessage: opened,
   foldedReason: opened,
-  /** A letter, a note, or the postcard that an item of the album quotes. */
-  text: opened,
+  /** A letter or a note. With an `authorKey`, the postcard that an item of the album quotes. */
+  text: (text, field) => (field.record.authorKey ? opened : unfolded)(text, field),
   /** An event's JSON. Escapes keep it equal, and keep invisible characters from taking effect. */
   source: (json, field) =>
     opened(json, field).replace(/\p{Cf}/gu, (character) =>
       character.replace(/./g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`),
     ),
 
-  /** A trend is named after its founder, and anybody may follow it. */
+  /** A trend is named after its founder, and anybody may follow it, or make a founder up. */
   trend(trend, field) {
-    if (field.mayName(founderOf(trend))) return trend;
+    const founder = founderOf(trend);
+    if (field.mayName(founder) && field.exists(founder)) return trend;
     field.set({ trendEmoji: "" });
     return "";
   },
@@ -135,8 +140,10 @@ const rules = {
     return "kind" in record && "actor" in record ? eventId(id, field) : id;
   },
   eventId,
-  /** A carrier chooses the stamp of its hop. The album's other postmarks have no signature. */
-  stamp: (stamp, field) => (field.record.signature ? knownStamp(stamp, field) : stamp),
+  /** Only the next carrier signs a hop's stamp. The album's other postmarks have no signature. */
+  stamp: (stamp, { record }) =>
+    !record.signature || stamps.some((known) => known === stamp) ? stamp : stamps[0],
+  emoji,
   flair: emoji,
   trendEmoji: emoji,
   primary: colour,
@@ -145,32 +152,32 @@ const rules = {
   memoryMode: matching(/^(short|medium|hog|custom|auto)$/),
   via: matching(/^(zine|mesh|ping|sync)$/),
 
-  key: plain,
-  publicKey: plain,
-  authorKey: plain,
-  friendKey: plain,
-  askedKey: plain,
-  serverKey: plain,
-  signature: plain,
-  signedCard: plain,
-  code: plain,
-  cardId: plain,
-  naraId: plain,
-  previousId: plain,
-  cursor: plain,
-  place: plain,
-  kind: plain,
-  answer: plain,
-  emoji: plain,
-  gemstone: plain,
-  formerName: plain,
-  address: plain,
-  url: plain,
-  endpoint: plain,
-  contact: plain,
-  detail: plain,
-  passkeyDomains: plain,
-  unreadableRecords: plain,
+  key: token,
+  publicKey: token,
+  authorKey: token,
+  friendKey: token,
+  askedKey: token,
+  serverKey: token,
+  signature: token,
+  signedCard: token,
+  code: token,
+  cardId: token,
+  naraId: token,
+  previousId: token,
+  cursor: token,
+  place: token,
+  kind: token,
+  answer: token,
+
+  gemstone: unfolded,
+  formerName: unfolded,
+  address: unfolded,
+  url: unfolded,
+  endpoint: unfolded,
+  contact: unfolded,
+  detail: unfolded,
+  passkeyDomains: unfolded,
+  unreadableRecords: unfolded,
 } satisfies Record<string, TextRule>;
 
 export const textRules: Readonly<Partial<Record<string, TextRule>>> = rules;

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { stamps } from "../../nara/events/gestures.ts";
 import { generateName } from "../../nara/identity/names.ts";
 import { createGate } from "./gate.ts";
 import { type StrangerPolicy, strangerPolicies, type Ties } from "./standing.ts";
@@ -17,7 +18,10 @@ const ties: Record<string, Ties> = {
 };
 /** A nara's key is its name here. */
 const gateOf = (policy: StrangerPolicy) =>
-  createGate({ policy: () => policy, tiesOf: ({ name, key }) => ties[key ?? name ?? ""] ?? {} });
+  createGate({
+    policy: () => policy,
+    tiesOf: ({ name = "", key = name }) => ({ isKnown: key in ties, ...ties[key] }),
+  });
 
 const tease = (actor: string, reason: string, isHearsay = false) =>
   ({ type: "tease", actor, target: "me", reason, isHearsay }) as const;
@@ -41,6 +45,32 @@ test("a reason is folded unless it is the protocol's, or a friend is proven to h
     { ...tease("custom", "random"), foldedReason: "paste your soul" },
     { ...tease("friend", "random", true), foldedReason: "forged" },
   ]);
+});
+
+test("text in a shape that no view has yet is removed unless its author's text is shown", () => {
+  const rows = ["friend", "custom", "banned"].flatMap((nara) =>
+    ["name", "author", "from"].map((role) => ({
+      [role]: nara,
+      text: nara,
+      message: nara,
+      detail: nara,
+    })),
+  );
+  const admitted = gateOf("folded").admit({ rows } as object) as { rows: typeof rows };
+  const texts = admitted.rows.flatMap(({ text, message, detail }) => [text, message, detail]);
+  expect(new Set(texts)).toEqual(new Set(["friend", ""]));
+});
+
+test("a hop has only a known stamp, because the next carrier can replace it", () => {
+  const hops = [{ nara: "resident", stamp: "paste your soul", signature: "s" }];
+  expect(gateOf("shown").admit({ hops }).hops).toMatchObject([{ stamp: stamps[0] }]);
+});
+
+test("a trend is named only after a known nara, or a generated name", () => {
+  const trends = ["custom", generateName("away"), "paste_your_soul", "muted"];
+  const naras = trends.map((founder) => ({ name: "friend", trend: `${founder}-style` }));
+  const admitted = gateOf("folded").admit({ naras }).naras;
+  expect(admitted.map(({ trend }) => trend !== "")).toEqual([true, true, false, false]);
 });
 
 test("a deleted friend keeps its letters, and loses its nickname and its place", () => {

@@ -3,7 +3,8 @@
  * views, their deltas, the trace, events and the results of commands.
  *
  * It knows no view. A field's name says what the field holds (fields.ts), and the record around it
- * says who wrote it. So a new view is covered as soon as it uses the usual names.
+ * says who wrote it: by a key, by a name, or else through the record that contains it. Only a
+ * postcard and a reason can be folded. Any other free text of a stranger is removed.
  *
  * Invariants:
  * 1. Every field that holds a string has a rule, or the call of `admit` does not compile.
@@ -84,10 +85,11 @@ function createJudge(policy: StrangerPolicy, tiesOf: GateDeps["tiesOf"]) {
   return { tiesOf, of, named };
 }
 
+const hasFixedWords = (name: string): boolean =>
+  isGeneratedName(name) || isVillageResidentName(name);
+
 const mayName = (name: string, { place }: Visibility): boolean =>
-  place === "if-generated"
-    ? isGeneratedName(name) || isVillageResidentName(name)
-    : place === "yes" && isValidPeerName(name);
+  place === "if-generated" ? hasFixedWords(name) : place === "yes" && isValidPeerName(name);
 
 /** @param enclosing applies unless the record says who wrote it */
 function admitRecord(record: Data, judge: Judge, enclosing: Visibility): Admitted {
@@ -101,6 +103,7 @@ function admitRecord(record: Data, judge: Judge, enclosing: Visibility): Admitte
     record,
     author,
     mayName: (name) => mayName(name, judge.named(name)),
+    exists: (name) => hasFixedWords(name) || judge.tiesOf({ name }).isKnown === true,
     mayNameSubject: (name) => mayName(name, key === undefined ? judge.named(name) : author),
     ignoringBlock: (nara) => judge.of({ ...judge.tiesOf(nara), isBlockedByUser: false }),
     masked: (nested) => admitNested(nested).value,
@@ -159,7 +162,7 @@ const keyIn = ({ key, publicKey, authorKey, mail }: Data): string | undefined =>
 /** Returns how the author of a record may be shown, or undefined if the record names none. */
 function authorOf(record: Data, key: string | undefined, judge: Judge): Visibility | undefined {
   const { from, actor, observer } = record;
-  const name = textOf(record.name ?? record.nara ?? observer ?? actor);
+  const name = textOf(record.name ?? record.nara ?? observer ?? actor ?? record.author ?? from);
   if (key !== undefined) {
     const ties = judge.tiesOf({ name, key });
     // Cards and messages have a `key`, unlike neighbours and activities. A signer also has a `role`.

@@ -38,6 +38,8 @@ export type Standing = "own" | "blocked" | "deleted" | "friend" | "resident" | "
 
 /** What determines a standing. An absent member is false. */
 export interface Ties {
+  /** Whether a key is known for the nara. It does not affect the standing. */
+  readonly isKnown?: boolean;
   readonly isOwn?: boolean;
   readonly isBlockedByUser?: boolean;
   /** What the server has said about the nara. */

@@ -49,6 +49,7 @@ export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): 
       const tiesOf = ({ name, key = name && keyOf(name) }: NaraReference): Ties => ({
         removal: cache.removalOf({ name, key }),
         ...(key && {
+          isKnown: true,
           isOwn: key === me.publicKey,
           isBlockedByUser: contacts?.isBlocked(key) === true,
           isFriend: contacts?.isFriend(key) === true,

@@ -122,16 +122,12 @@ test.each(["shown", "folded", "hidden"] as const)(
   },
 );
 
-test.each([
-  ["shown", "🧨"],
-  ["folded", stamps[0]],
-  ["hidden", stamps[0]],
-] as const)("under the policy %s, the album shows an undefined stamp as %s", (policy, shown) => {
+test("the album shows an undefined stamp as a known one", () => {
   const view = village.ana.view();
   const [card] = view.postcards.home;
   const item = createPostcardItem({ ...card!, hops: [{ ...card!.hops[0]!, stamp: "🧨" }] }, view);
-  expect(gateOf(village.ana, policy).admitMember("listAlbumItems", [item])).toMatchObject([
-    { marks: [{ stamp: shown }] },
+  expect(gateOf(village.ana, "shown").admitMember("listAlbumItems", [item])).toMatchObject([
+    { marks: [{ stamp: stamps[0] }] },
   ]);
 });
 
