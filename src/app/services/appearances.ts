@@ -24,7 +24,6 @@ export const appearancesService = builtInService({
     const { directory, mesh, trust } = nara;
     /** The names to ask about, in order. Each belongs to a neighbour, which bounds their number. */
     const queue = new Set<string>();
-    let isScheduled = false;
     let requestCount = 0;
     const isResident = (name: string): boolean => trust.tierOf(name) === "bootstrap";
     const lacksStatus = (name: string): boolean =>
@@ -43,14 +42,11 @@ export const appearancesService = builtInService({
         for (const name of names) queue.delete(name);
         for (const found of response.value) directory.offerAppearance(found, "server");
       }
-      isScheduled = false;
       return true;
     });
 
     const schedule = (): void => {
-      if (isScheduled || queue.size === 0 || mesh.bootstrapPeers().length === 0) return;
-      isScheduled = true;
-      nara.after(batchDelayMs, task.run);
+      if (queue.size > 0 && mesh.bootstrapPeers().length > 0) task.runSoon(batchDelayMs);
     };
 
     const enqueue = (name: string): void => {

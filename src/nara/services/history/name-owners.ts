@@ -1,5 +1,4 @@
 /** Asks the server which key owns a name, and reports its answers to the directory. */
-import { sleep } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
@@ -10,7 +9,7 @@ import { maxPins } from "../../trust/keyring.ts";
 /** The maximum number of names that the relay resolves per request (docs/reference/tunnel.md §5). */
 const namesPerRequest = 16;
 /** The `batch` delay collects the names from one burst of howdys into a single request. */
-const checkDelayMs = { batch: 500, afterFailure: 4500 };
+const checkDelayMs = { batch: 500, afterFailure: 5000 };
 
 /**
  * Checks each newly met name with the relay. A name belongs to one key across the whole server, but
@@ -36,7 +35,6 @@ export function checkNewNames(nara: ServiceContext): ReadonlySet<string> {
   };
 
   const checkAll = async (): Promise<boolean> => {
-    await sleep(nara, checkDelayMs.batch);
     while (unchecked.size > 0) {
       const names = nextBatch();
       const isAnswered = (await pinOwners(nara, names)) !== undefined;
@@ -60,9 +58,8 @@ export function checkNewNames(nara: ServiceContext): ReadonlySet<string> {
     if (ledger.authorKeyOf(name) === undefined || unchecked.size >= maxPins) unchecked.delete(name);
   });
   const check = (name: string): void => {
-    // While names are queued, the task is running or waits for its retry.
-    if (unchecked.size === 0) void task.run();
     unchecked.add(name);
+    task.runSoon(checkDelayMs.batch);
   };
   keyring.onKeyPinned(({ name, source }) => source === "server" || check(name));
   // Stored events bind their author's name even without a pin, and service events do so indefinitely.
