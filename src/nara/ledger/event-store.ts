@@ -65,6 +65,8 @@ export interface EventStore {
   mayExportAt(slot: number): boolean;
   /** Like `mayExportAt`, but false while the event mentions a blocked nara. */
   mayShareAt(slot: number): boolean;
+  mentionsBlocked(event: SyncEvent): boolean;
+  countUnblocks(): number;
   /**
    * Replaces the vouchers of a hearsay event. The new list must include all previous vouchers.
    */
@@ -128,6 +130,9 @@ export function createEventStore(naras: KnownNaras): EventStore {
   let arrivalCount = 0;
   let criticalCount = 0;
   let largeCount = 0;
+  /** The names for which `mentionsBlocked` has been true. */
+  const blockedNames = new Set<string>();
+  let unblockCount = 0;
 
   const eventAt = (slot: number): SyncEvent => {
     const event = events[slot];
@@ -146,8 +151,20 @@ export function createEventStore(naras: KnownNaras): EventStore {
     return kind !== "observation" || isTrustedTier(tierOf(emitter));
   };
 
+  const mentionsBlocked = (event: SyncEvent): boolean => {
+    const name = isBlocked && namesIn(event).find(isBlocked);
+    if (name !== undefined) blockedNames.add(name);
+    return name !== undefined;
+  };
+
+  const countUnblocks = (): number => {
+    for (const name of blockedNames)
+      if (!isBlocked?.(name) && blockedNames.delete(name)) unblockCount++;
+    return unblockCount;
+  };
+
   const mayShareAt = (slot: number): boolean =>
-    mayExportAt(slot) && !(isBlocked && namesIn(eventAt(slot)).some(isBlocked));
+    mayExportAt(slot) && !mentionsBlocked(eventAt(slot));
 
   const setVouchers = (slot: number, names: readonly string[]): void => {
     vouchers.set(slot, names);
@@ -224,6 +241,8 @@ export function createEventStore(naras: KnownNaras): EventStore {
     trustAt,
     mayExportAt,
     mayShareAt,
+    mentionsBlocked,
+    countUnblocks,
     setVouchers,
     authorKeyOf: authorKeys.keyOf,
     serviceShare,

@@ -28,7 +28,6 @@ import {
   type EventKindName,
   isSigned,
   mentionsOf,
-  namesIn,
   retentionOf,
   type SyncEvent,
   type SyncEventOf,
@@ -192,7 +191,9 @@ export interface Ledger {
    */
   mayExport(event: SyncEvent): boolean;
   /** Returns whether an event mentions a nara that the operator has blocked. */
-  isWithheld(event: SyncEvent): boolean;
+  mentionsBlocked(event: SyncEvent): boolean;
+  /** Returns how many blocks have ended that had kept an event from being shared. */
+  countUnblocks(): number;
   events(): readonly SyncEvent[];
   /** Iterates over the events from a sequence number on. The ledger must not change meanwhile. */
   arrivalsFrom(sequence: number): Iterable<SequencedEvent>;
@@ -484,7 +485,8 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     memoryTierOf: store.memoryTierOf,
     mayShare: ({ id }) => readById(id, store.mayShareAt) ?? false,
     mayExport: ({ id }) => readById(id, store.mayExportAt) ?? false,
-    isWithheld: (event) => naras.isBlocked !== undefined && namesIn(event).some(naras.isBlocked),
+    mentionsBlocked: store.mentionsBlocked,
+    countUnblocks: store.countUnblocks,
     events: store.events,
     arrivalsFrom: store.arrivalsFrom,
     nextSequence: store.nextSequence,

@@ -3,9 +3,10 @@
  * as in CouchDB's replication. Unlike a query by timestamp, it finds an old event that arrived late.
  * The reference has no such endpoint (docs/explanation/events.md).
  *
- * The requester holds the cursor, so the feed keeps no state. A cursor is valid for one run of the
- * responder. Without a valid cursor, the feed starts at the first event, or with a window of the
- * latest interactions.
+ * The requester holds the cursor, so the feed keeps no state. A cursor is valid for one epoch, which
+ * ends when the responder restarts, or when an unblock releases events that cursors have passed.
+ * Without a valid cursor, the feed starts at the first event, or with a window of the latest
+ * interactions.
  */
 
 import {
@@ -39,7 +40,7 @@ const slotsOf = (event: SyncEvent): number =>
   event.kind === "checkpoint" ? Math.ceil(utf8Length(encodeSyncEvent(event)) / (slotBytes - 1)) : 1;
 
 const feedCursor = struct({
-  /** When the responder started, in Unix nanoseconds. */
+  /** When the responder started, in Unix nanoseconds, plus the number of unblocks since. */
   epoch: int64,
   /** The sequence number at which to continue. */
   sequence: safeInt,
@@ -74,7 +75,7 @@ export type ChangesResponse = ValueOf<typeof changesResponse>;
 export interface ChangesSource {
   readonly ledger: Pick<
     Ledger,
-    "arrivalsFrom" | "nextSequence" | "newest" | "mayShare" | "isWithheld"
+    "arrivalsFrom" | "nextSequence" | "newest" | "mayShare" | "mentionsBlocked" | "countUnblocks"
   >;
   /** When this nara started, in Unix nanoseconds. */
   readonly epoch: bigint;
@@ -91,8 +92,9 @@ export const isInteraction = ({ kind, payload }: SyncEvent): boolean =>
 
 export function listChanges(
   request: ChangesRequest,
-  { ledger, epoch, hasExpired }: ChangesSource,
+  { ledger, epoch: firstEpoch, hasExpired }: ChangesSource,
 ): Omit<ChangesResponse, "lacks_kinds"> {
+  const epoch = firstEpoch + BigInt(ledger.countUnblocks());
   const kinds = new Set(request.kinds);
   const labels = new Set(request.service_kinds);
   const expiries = new Map<string, boolean>();
@@ -103,7 +105,7 @@ export function listChanges(
   };
   const isListed = (event: SyncEvent): boolean =>
     event.kind === "service"
-      ? labels.has(labelOf(event.payload)) && !ledger.isWithheld(event)
+      ? labels.has(labelOf(event.payload)) && !ledger.mentionsBlocked(event)
       : isListedBuiltIn(event);
   const isListedBuiltIn = (event: SyncEvent): boolean =>
     kinds.has(event.kind) &&

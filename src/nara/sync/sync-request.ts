@@ -148,7 +148,7 @@ export function eventsForRequest(
         .flatMap((id) => ledger.get(id) ?? [])
         .filter((event) =>
           event.kind === "service"
-            ? request.unfiltered && !ledger.isWithheld(event)
+            ? request.unfiltered && !ledger.mentionsBlocked(event)
             : isIncluded(event),
         );
     case "greetings":

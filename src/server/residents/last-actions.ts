@@ -33,7 +33,7 @@ export function followLastActions(ledger: Ledger, roster: readonly BootstrapPeer
   });
   return (name) => {
     const event = latest.get(name);
-    return event === undefined || ledger.isWithheld(event) ? null : actionIn(event, roster);
+    return event === undefined || ledger.mentionsBlocked(event) ? null : actionIn(event, roster);
   };
 }
 

@@ -136,7 +136,7 @@ export function checkpointsAllEndpoint(deps: EndpointDeps): Endpoint {
   const cache = createResponseCache(clock, ledger);
 
   const write = (limit: bigint, offset: bigint): EndpointResponse => {
-    const all = provenCheckpoints(ledger).filter((event) => !ledger.isWithheld(event));
+    const all = provenCheckpoints(ledger).filter((event) => !ledger.mentionsBlocked(event));
     const first = Math.min(Number(offset), all.length);
     const page = printFirstThatFit(all.slice(first, first + Number(limit)));
     return goJsonResponse(checkpointsResponse, {

@@ -151,7 +151,7 @@ export const gossipService = builtInService({
       if (nara.lives.mayBeGoNara(receiver) && !isInIsolatedVillage(nara.mesh))
         return contentsForGoAt;
       const select = needsOnlyInteractions(receiver) ? interactionsAt : contentsAt;
-      return (nowNs) => select(nowNs).filter(({ event }) => !nara.ledger.isWithheld(event));
+      return (nowNs) => select(nowNs).filter(({ event }) => !nara.ledger.mentionsBlocked(event));
     };
 
     /** Returns the events that a zine for `receiver` would contain now. */

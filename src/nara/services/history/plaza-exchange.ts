@@ -93,7 +93,7 @@ export function createPlazaExchange(nara: ServiceContext) {
       payload,
       provenOnly(ledger)
         .ofKind("social")
-        .filter((event) => isInteraction(event) && !ledger.isWithheld(event)),
+        .filter((event) => isInteraction(event) && !ledger.mentionsBlocked(event)),
       me,
     );
     nara.emit(response, { text }, { to: { name: payload.from } });
