@@ -8,6 +8,7 @@ import * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { DeviceStore } from "../base/app-ports.ts";
 import { characters } from "../base/characters.ts";
+import type { NaraReference } from "../gate/standing.ts";
 
 const finite = v.pipe(v.number(), v.finite());
 
@@ -43,7 +44,9 @@ export type Removal = v.InferOutput<typeof removalSchema>;
 /** Why the server has removed a nara: its user has deleted it, or the operator has blocked it. */
 export type RemovalReason = Removal["reason"];
 
-export const removalIdOf = ({ name, key }: Pick<Removal, "name" | "key">): string =>
+export type KnownNara = Pick<Removal, "name" | "key">;
+
+export const removalIdOf = ({ name, key }: KnownNara): string =>
   key === undefined ? `removed name ${name}` : `removed key ${key}`;
 
 /** Holds removals in the order in which they were set, and finds them by key or by name. */
@@ -64,7 +67,7 @@ export function indexRemovals(initial: readonly Removal[] = []) {
   return {
     byId: byId as ReadonlyMap<string, Removal>,
     set,
-    reasonFor(name: string, key: string | undefined): RemovalReason | undefined {
+    removalOf({ name = "", key }: NaraReference): RemovalReason | undefined {
       if (key === undefined) return latestByName.get(name)?.reason;
       const found = byId.get(removalIdOf({ name, key })) ?? byId.get(removalIdOf({ name }));
       return found?.reason;

@@ -1,24 +1,19 @@
 /** Gives the gate (app/gate) what this nara knows about each other nara, and says when that changes. */
 
 import type { Cancel } from "../../nara/base/ports.ts";
+import { err } from "../../nara/base/result.ts";
 import { builtInService, type Service } from "../../nara/runtime/service.ts";
+import { socialService, type TargetValidator } from "../../nara/services/social/social.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { createGate, type Gate } from "../gate/gate.ts";
-import { type NaraReference, type Standing, standingOf, type Ties } from "../gate/standing.ts";
+import { type NaraReference, type Standing, standingOf } from "../gate/standing.ts";
 import { naraCacheService } from "./nara-cache.ts";
-
-/** The user's friends and blocks. A website's guest has none. */
-export interface Contacts {
-  isFriend(key: string): boolean;
-  isBlocked(key: string): boolean;
-  /** Returns the key of a friend or a blocked nara that has had this name. */
-  keyOf(name: string): string | undefined;
-  onChange(listener: () => void): void;
-}
+import { type Contacts, findTies, type TiesSource } from "./ties.ts";
 
 export interface NaraGate extends Gate {
   /** For services that count or choose naras. Whatever they only show needs no check. */
   standingOf(nara: NaraReference): Standing;
+  readonly validateRecipient: TargetValidator;
   /** Calls a listener when something that the gate has admitted may have to be admitted anew. */
   onChange(listener: () => void): Cancel;
 }
@@ -26,53 +21,41 @@ export interface NaraGate extends Gate {
 export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): void }> =
   builtInService({
     name: "gate",
-    needs: { cache: naraCacheService, ports: appPorts },
-    setup({ me, keyring, mesh, eventGate }, { cache, ports: { strangerPolicy } }) {
+    needs: { cache: naraCacheService, ports: appPorts, social: socialService },
+    setup({ me, keyring, mesh, eventGate }, { cache, social, ports: { strangerPolicy } }) {
       const { changes } = eventGate;
-      let contacts: Contacts | undefined;
-      let residents = mesh.bootstrapPeers();
-
-      /** A name stands for the key that holds it. Without one, it may be that of an absent contact. */
-      const keyOf = (name: string): string | undefined =>
-        keyring.keyOf(name) ??
-        residents.find((resident) => resident.name === name)?.publicKey ??
-        contacts?.keyOf(name) ??
-        cache.records.get(name)?.publicKey;
-
-      /** Until the server has listed the residents, those of the last visit count. */
-      const isResident = (key: string, name = ""): boolean => {
-        if (residents.length > 0) return residents.some(({ publicKey }) => publicKey === key);
-        const cached = cache.records.get(name);
-        return cached?.character !== undefined && cached.publicKey === key;
+      let source: TiesSource = {
+        ownKey: me.publicKey,
+        records: cache.records,
+        removalOf: cache.removalOf,
+        pinnedKeyOf: keyring.keyOf,
+        residents: mesh.bootstrapPeers(),
       };
-
-      const tiesOf = ({ name, key = name && keyOf(name) }: NaraReference): Ties => ({
-        removal: cache.removalOf({ name, key }),
-        ...(key && {
-          isKnown: true,
-          isOwn: key === me.publicKey,
-          isBlockedByUser: contacts?.isBlocked(key) === true,
-          isFriend: contacts?.isFriend(key) === true,
-          isResident: isResident(key, name),
-        }),
-      });
+      const tiesOf = (nara: NaraReference) => findTies(source, nara);
+      const validateRecipient: TargetValidator = (name, key) => {
+        const { removal } = tiesOf({ name, key });
+        const code = removal === "deleted" ? "erased-recipient" : "blocked-recipient";
+        return removal && err({ code, name });
+      };
 
       const gate = createGate({ policy: strangerPolicy.current, tiesOf });
       eventGate.admit = gate.admitItem;
+      social.setTargetValidator(validateRecipient);
 
       cache.onRemoval(() => changes.notify());
       mesh.onChange(() => {
-        if (residents === mesh.bootstrapPeers()) return;
-        residents = mesh.bootstrapPeers();
+        if (source.residents === mesh.bootstrapPeers()) return;
+        source = { ...source, residents: mesh.bootstrapPeers() };
         changes.notify();
       });
       return {
         ...gate,
         standingOf: (nara) => standingOf(tiesOf(nara)),
+        validateRecipient,
         onChange: changes.add,
-        useContacts(added) {
-          contacts = added;
-          added.onChange(() => changes.notify());
+        useContacts(contacts) {
+          source = { ...source, contacts };
+          contacts.onChange(() => changes.notify());
         },
         stop: strangerPolicy.onChange(() => changes.notify()),
       };

@@ -28,11 +28,13 @@ import { presenceService } from "../../nara/services/presence/presence.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { findCharacter } from "../base/characters.ts";
 import { isRegular } from "../base/regulars.ts";
+import type { NaraReference } from "../gate/standing.ts";
 import { openCacheStore } from "./cache-store.ts";
 import {
   type CachedNara,
   indexRemovals,
   isRecent,
+  type KnownNara,
   type Removal,
   type RemovalReason,
   removalIdOf,
@@ -42,7 +44,7 @@ export interface NaraCache {
   /** Resolves when the store has been read, or the attempt has failed. */
   load(): Promise<void>;
   readonly records: ReadonlyMap<string, CachedNara>;
-  list(): readonly { readonly name: string; readonly key: string }[];
+  readonly removals: ReadonlyMap<string, Removal>;
   /** Adds records for the names that have none. Resolves with whether they were stored. */
   adopt(records: readonly CachedNara[]): Promise<boolean>;
   /** Replaces the keys whose records are retained, such as those of friends. */
@@ -51,24 +53,16 @@ export interface NaraCache {
   isVillageListed(): boolean;
   /** Calls a listener with the name of a record that was added, changed or deleted. */
   onChange(listener: (name: string) => void): Cancel;
-  removalOf(nara: {
-    readonly name?: string | undefined;
-    readonly key?: string | undefined;
-  }): RemovalReason | undefined;
+  removalOf(nara: NaraReference): RemovalReason | undefined;
   /** Records what the server says about a nara. Undefined lifts a removal. */
-  setRemoval(nara: RemovedNara, reason: RemovalReason | undefined): void;
+  setRemoval(nara: KnownNara, reason: RemovalReason | undefined): void;
   /** Subscribes to removals that are set, lifted or read from the store. */
-  onRemoval(listener: (nara: RemovedNara) => void): Cancel;
-}
-
-interface RemovedNara {
-  readonly name: string;
-  readonly key: string | undefined;
+  onRemoval(listener: (nara: KnownNara) => void): Cancel;
 }
 
 /** Room for the maximum number of friends, and for as many others. */
 export const maxCachedNaras = 200;
-export const maxRemovals = 2000;
+const maxRemovals = 2000;
 /** A later sighting alone changes a record at most this often, so that heartbeats cause no writes. */
 const sightingStepMs = 300_000;
 
@@ -81,15 +75,15 @@ export const naraCacheService: Service<NaraCache> = builtInService({
     const records = new Map<string, CachedNara>();
     const removals = indexRemovals();
     const changes = createListeners<string>(nara.log);
-    const removalChanges = createListeners<RemovedNara>(nara.log);
+    const removalChanges = createListeners<KnownNara>(nara.log);
     let retainedKeys: ReadonlySet<string> = new Set();
     let isVillageListed = false;
 
     const store = openCacheStore(nara, device, (stored) => {
-      for (const { name, key, ...rest } of stored.removals) {
-        if (store.isChanged(removalIdOf({ name, key }))) continue;
-        removals.set(removalIdOf({ name, key }), { name, key, ...rest });
-        removalChanges.notify({ name, key });
+      for (const removal of stored.removals) {
+        if (store.isChanged(removalIdOf(removal))) continue;
+        removals.set(removalIdOf(removal), removal);
+        removalChanges.notify(removal);
       }
       for (const record of stored.naras) restore(record);
       review();
@@ -129,7 +123,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
     };
 
     const isDeleted = (name: string, key: string): boolean =>
-      removals.reasonFor(name, key) === "deleted";
+      removals.removalOf({ name, key }) === "deleted";
 
     /** Invariants 1, 2, 4 and 7. */
     const isObsolete = ({ name, publicKey, character }: CachedNara): boolean => {
@@ -188,7 +182,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
     return {
       load: store.load,
       records,
-      list: () => [...records.values()].map(({ name, publicKey }) => ({ name, key: publicKey })),
+      removals: removals.byId,
       async adopt(adopted: readonly CachedNara[]) {
         await store.load();
         if (!store.isLoaded()) return false;
@@ -206,8 +200,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
       },
       isVillageListed: () => isVillageListed,
       onChange: changes.add,
-      removalOf: ({ name = "", key }: Parameters<NaraCache["removalOf"]>[0]) =>
-        removals.reasonFor(name, key || directory.keyOf(name) || records.get(name)?.publicKey),
+      removalOf: removals.removalOf,
       setRemoval,
       onRemoval: removalChanges.add,
       start: () => void store.load(),

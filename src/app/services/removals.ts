@@ -11,12 +11,10 @@
  */
 
 import { BoundedMap } from "../../nara/base/bounded-map.ts";
-import { err, type Result } from "../../nara/base/result.ts";
+import type { Result } from "../../nara/base/result.ts";
 import { namesIn, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
-import { presenceService } from "../../nara/services/presence/presence.ts";
-import { socialService } from "../../nara/services/social/social.ts";
 import { appPorts } from "../base/app-ports.ts";
 import {
   type ChangedFingerprints,
@@ -25,13 +23,8 @@ import {
   type RemovedFingerprints,
 } from "../base/removals.ts";
 import type { ApiError } from "../base/server-api.ts";
-import type { RemovalReason } from "./cached-naras.ts";
+import type { KnownNara, RemovalReason } from "./cached-naras.ts";
 import { naraCacheService } from "./nara-cache.ts";
-
-export interface KnownNara {
-  readonly name: string;
-  readonly key: string | undefined;
-}
 
 /** Where a nara asks: the server API, or HTTP in a website village. */
 export interface RemovalsServer {
@@ -54,13 +47,8 @@ const fingerprintsOf = ({ name, key }: KnownNara): string[] =>
 
 export const removalsService = builtInService({
   name: "removals",
-  needs: {
-    ports: appPorts,
-    cache: naraCacheService,
-    presence: presenceService,
-    social: socialService,
-  },
-  setup(nara, { ports, cache, presence, social }) {
+  needs: { ports: appPorts, cache: naraCacheService },
+  setup(nara, { ports, cache }) {
     const { clock, keyring } = nara;
     let server: RemovalsServer = {
       isConnected: () => ports.server.state() === "connected",
@@ -70,17 +58,17 @@ export const removalsService = builtInService({
     /** The fingerprints of each nara whose check is current or under way, by `idOf`. */
     const checked = new Map<string, readonly string[]>();
     const mentioned = new BoundedMap<string, true>(maxMentioned);
-    /** Blocked naras are checked even if nothing else is left of them, so that an unblock is noticed. */
-    const blocked = new Map<string, KnownNara>();
-    const withKey = (name: string): KnownNara => ({ name, key: keyring.keyOf(name) });
     const sources: (() => Iterable<KnownNara>)[] = [
-      cache.list,
-      () => blocked.values(),
-      () => [...keyring.names(), ...mentioned.keys()].map(withKey),
-      () => presence.neighbours().map(({ name }) => withKey(name)),
+      () => [...cache.records.values()].map(({ name, publicKey }) => ({ name, key: publicKey })),
+      // Blocked naras are checked even if nothing else is left of them, so that an unblock is noticed.
+      () => [...cache.removals.values()].filter(({ reason }) => reason === "blocked"),
+      () =>
+        [...keyring.names(), ...mentioned.keys()].map((name) => ({
+          name,
+          key: keyring.keyOf(name),
+        })),
     ];
     let nextCheckAtMs = 0;
-    let isScheduled = false;
 
     const listKnown = (): ReadonlyMap<string, KnownNara> => {
       const all = sources.flatMap((source) => [...source()]);
@@ -119,12 +107,8 @@ export const removalsService = builtInService({
     });
 
     const check = (): void => {
-      if (isScheduled || !server.isConnected()) return;
-      isScheduled = true;
-      nara.after(Math.max(batchDelayMs, nextCheckAtMs - clock.monotonicMs()), () => {
-        isScheduled = false;
-        void task.run();
-      });
+      if (server.isConnected())
+        task.runSoon(Math.max(batchDelayMs, nextCheckAtMs - clock.monotonicMs()));
     };
 
     const recheck = (changed: ChangedFingerprints): void => {
@@ -142,27 +126,13 @@ export const removalsService = builtInService({
       }
     };
 
-    /** Returns why nothing can be sent to a nara, or undefined if it is not removed. */
-    const validateRecipient = ({ name, key }: KnownNara) => {
-      const reason = cache.removalOf({ name, key });
-      if (reason === undefined) return undefined;
-      return err({ code: reason === "deleted" ? "erased-recipient" : "blocked-recipient", name });
-    };
-
-    social.setTargetValidator((name) => validateRecipient(withKey(name)));
-    cache.onRemoval((known) => {
-      if (cache.removalOf(known) === "blocked") blocked.set(idOf(known), known);
-      else blocked.delete(idOf(known));
-    });
     cache.onChange(check);
     keyring.onKeyPinned(check);
-    presence.onNeighbourChange(({ before }) => before === undefined && check());
     nara.ledger.onAdd(({ event }) => noteMentions(event));
     nara.onEvent(noteMentions);
 
     let subscriptions: readonly (() => void)[] = [];
     return {
-      validateRecipient,
       recheck,
       /**
        * Adds the naras that a service holds something of. Call it in `setup`.

@@ -9,12 +9,13 @@ import * as v from "valibot";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { asDeviceEntries, createIndexedDbStore, type Database } from "../../adapters/database.ts";
 import type { DeviceStore } from "../../app/base/app-ports.ts";
-import { defaultStrangerPolicy, standingOf, visibilityOf } from "../../app/gate/standing.ts";
+import { standingOf } from "../../app/gate/standing.ts";
 import { indexRemovals, readCache } from "../../app/services/cached-naras.ts";
-import { blockedNaras, findFriend, listFriends } from "../../app/services/friends/contacts.ts";
+import { indexContacts, listFriends } from "../../app/services/friends/contacts.ts";
 import { indexConversations, listGames } from "../../app/services/friends/conversations.ts";
 import { currentCard } from "../../app/services/friends/current-card.ts";
 import type { NaraCard } from "../../app/services/friends/mail.ts";
+import { findTies } from "../../app/services/ties.ts";
 import { createUserData } from "../../app/user-data/user-data.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
 import { notifications as es } from "../../locales/es/notifications.ts";
@@ -135,15 +136,10 @@ async function readContacts(device: DeviceStore, publicKey: string): Promise<Con
   const conversations = indexConversations(userData);
   const [loaded, cache] = await Promise.all([userData.load(), readCache(device, publicKey)]);
   if (!loaded.ok) throw new Error("the user data cannot be read");
-  const removals = indexRemovals(cache.removals);
+  const { removalOf } = indexRemovals(cache.removals);
   const records = new Map(cache.naras.map((record) => [record.name, record]));
-  const blocked = userData.entries(blockedNaras);
-  const standing = ({ name, key = records.get(name)?.publicKey }: Sender) =>
-    standingOf({
-      isBlockedByUser: blocked.some((entry) => (key ? entry[0] === key : entry[1] === name)),
-      removal: removals.reasonFor(name, key),
-      isFriend: key !== undefined && findFriend(userData, key) !== undefined,
-    });
+  const source = { ownKey: publicKey, contacts: indexContacts(userData), records, removalOf };
+  const standing = (nara: Sender) => standingOf(findTies(source, nara));
   const friends = listFriends(userData)
     .filter(({ card }) => standing(card) !== "blocked")
     .map(({ card }) => {
@@ -154,9 +150,7 @@ async function readContacts(device: DeviceStore, publicKey: string): Promise<Con
       return { ...currentCard(card, conversations, records.get(card.name)), waiting };
     });
   // A sender is a friend, or is becoming one, so the server's policy for strangers does not matter.
-  const mayName = (nara: Sender) =>
-    visibilityOf(standing(nara), defaultStrangerPolicy).place === "yes";
-  return { friends, mayName };
+  return { friends, mayName: (nara) => !["blocked", "deleted"].includes(standing(nara)) };
 }
 
 /**

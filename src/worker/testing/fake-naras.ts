@@ -144,6 +144,7 @@ function createFakeNara(
     gate: {
       ...createGate({ policy: () => "shown", tiesOf: () => ({}) }),
       standingOf: () => "stranger",
+      validateRecipient: () => undefined,
       onChange: () => () => {},
     },
     syncNow: async () => ok(void calls.push("sync")),

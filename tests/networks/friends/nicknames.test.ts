@@ -104,13 +104,22 @@ test("a notification names nobody who is blocked or deleted, with or without a k
   const { ana, benKey, done, clock, titleOfPush } = await startFriends();
   const titles = () => Promise.all([titleOfPush(), titleOfPush({ name: "ben" })]);
   const general = Array(2).fill(await titleOfPush({}));
-  for (const reason of ["blocked", "deleted", undefined] as const) {
+  const named = ["A letter from Ben", "A letter from ben"];
+  const titlesAfter = async (reason: "blocked" | "deleted" | undefined) => {
     ana.runtime.apiOf(naraCacheService).setRemoval({ name: "ben", key: benKey }, reason);
     await clock.pass({ seconds: 1 });
-    expect(await titles()).toEqual(reason ? general : ["A letter from Ben", "A letter from ben"]);
-  }
+    return titles();
+  };
+  expect(await titlesAfter("blocked")).toEqual(general);
+  expect(await titlesAfter(undefined)).toEqual(named);
   await done(ana.block(benKey, "ben", true));
   expect(await titles()).toEqual(general);
+  await done(ana.block(benKey, "ben", false));
+  expect(await titles()).toEqual(named);
+  expect(await titlesAfter("deleted")).toEqual(general);
+  // A friend's deletion outlasts the server's tombstone.
+  expect(await titlesAfter(undefined)).toEqual(general);
+  await done(ana.block(benKey, "ben", true));
   await done(ana.removeFriend(benKey));
   expect(await titles()).toEqual(general);
 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import type { ApiMethod, ServerApi } from "../../../src/app/base/server-api.ts";
+import { gateService } from "../../../src/app/services/gate.ts";
 import { naraCacheService } from "../../../src/app/services/nara-cache.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
 import { userDataService } from "../../../src/app/user-data/user-data.ts";
@@ -51,6 +52,8 @@ async function startNetwork() {
 const keyOf = (nara: AppNara): string => nara.runtime.me.publicKey;
 const removalOf = (observer: AppNara, nara: AppNara) =>
   observer.runtime.apiOf(naraCacheService).removalOf({ name: nara.name, key: keyOf(nara) });
+const standingOf = (observer: AppNara, { name }: AppNara) =>
+  observer.runtime.apiOf(gateService).standingOf({ name });
 const userDataOf = (nara: AppNara): string =>
   JSON.stringify([...nara.runtime.apiOf(userDataService).records.values()]);
 const mentions = (holder: AppNara, name: string) =>
@@ -137,6 +140,27 @@ test("residents withhold what they hold of a blocked nara, also from their web A
   expect(JSON.stringify((await post.open("sleeper")).view().activities)).toContain("troll");
 });
 
+test.for(["name", "key"] as const)(
+  "a page that was opened during a block by %s gets the missed events after the unblock",
+  async (target) => {
+    const post = await startNetwork();
+    await post.close(await post.open("sleeper"));
+    const troll = await post.open("troll");
+    const { id } = await post.done(troll.tease("sleeper"), 12);
+    await post.close(troll);
+    await post.clock.pass({ minutes: 20 });
+    await post.setBlocks(target === "name" ? troll.name : keyOf(troll));
+    const sleeper = await post.open("sleeper");
+    await post.clock.pass({ minutes: 5 });
+    expect(sleeper.runtime.ledger.has(id)).toBe(false);
+
+    await post.setBlocks();
+    await post.clock.pass({ minutes: 15 });
+    expect(sleeper.runtime.ledger.has(id)).toBe(true);
+    expect(JSON.stringify(sleeper.view().activities)).toContain("troll");
+  },
+);
+
 test("a blocked nara's waiting letter is delivered only after the unblock", async () => {
   const post = await startNetwork();
   const [troll, ana] = [await post.open("troll"), await post.open("ana")];
@@ -199,7 +223,20 @@ test("a letter that bounces marks the friend as deleted", async () => {
   expect(ben.view().friends.all[0]?.standing).toBe("friend");
   await post.done(ben.writeLetter(keyOf(ana), "Are you there?"));
   expect(ben.view().friends.all).toMatchObject([{ standing: "deleted", lastSentState: "erased" }]);
+  expect(standingOf(ben, ana)).toBe("deleted");
+});
+
+test("a deleted friend stays deleted when the server's tombstone expires", async () => {
+  const post = await startNetwork();
+  const [ana, ben] = [await post.open("ana"), await post.open("ben")];
+  await post.befriend(ana, ben);
+  await post.erase(ana);
   expect(removalOf(ben, ana)).toBe("deleted");
+
+  ben.runtime.apiOf(naraCacheService).setRemoval({ name: "ana", key: keyOf(ana) }, undefined);
+  expect(standingOf(ben, ana)).toBe("deleted");
+  expect(ben.view().friends.all).toMatchObject([{ standing: "deleted" }]);
+  expect(await ben.tease("ana")).toEqual(err({ code: "erased-recipient", name: "ana" }));
 });
 
 test("a failed request changes nothing and is retried, and only a known nara's change causes one", async () => {

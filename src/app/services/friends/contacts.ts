@@ -16,7 +16,7 @@ import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { isUnreadable } from "../../base/server-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
-import type { Contacts } from "../gate.ts";
+import type { Contacts } from "../ties.ts";
 import { type Invitation, invitationSchema } from "./invitation.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
 import type { SealedBox } from "./sealed-box.ts";
@@ -158,6 +158,7 @@ export function indexContacts(userData: UserData): Contacts {
   return {
     isFriend: (key) => userData.get(friendships, key) !== undefined,
     isBlocked: (key) => isBlocked(userData, key),
+    isDeleted: (key) => userData.get(deletedFriends, key) !== undefined,
     keyOf(name) {
       keys ??= new Map([
         ...listFriends(userData).map(({ card }) => [card.name, card.key] as const),
@@ -166,8 +167,8 @@ export function indexContacts(userData: UserData): Contacts {
       return keys.get(name);
     },
     onChange(listener) {
-      userData.watch(friendships, listener);
-      userData.watch(blockedNaras, listener);
+      for (const changed of [friendships, blockedNaras, deletedFriends])
+        userData.watch(changed, listener);
     },
   };
 }

@@ -13,7 +13,6 @@ import {
   blockedNaras,
   deletedFriends,
   type FriendsContext,
-  findFriend,
   friendRequests,
   friendships,
   listFriends,
@@ -73,14 +72,7 @@ export function followDeletedFriends(
     });
   cache.onRemoval(({ key }) => key !== undefined && applyDeletion(key));
   // The mark may come from another device, or from mail that has bounced.
-  userData.watch(deletedFriends, (keys) => {
-    for (const key of keys) {
-      const card = userData.get(deletedFriends, key) && findFriend(userData, key)?.card;
-      if (!card) continue;
-      if (!cache.removalOf(card)) cache.setRemoval(card, "deleted");
-      applyDeletion(key);
-    }
-  });
+  userData.watch(deletedFriends, (keys) => keys.forEach(applyDeletion));
 
   return {
     /** A deleted nara can return with its soul once the tombstone has expired. */

@@ -1,14 +1,12 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
-import type { UserData } from "../../user-data/user-data.ts";
 import type { CachedNara } from "../cached-naras.ts";
 import type { NaraGate } from "../gate.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import {
   blockedCards,
   blockedNaras,
-  deletedFriends,
   type Friend,
   type FriendsContext,
   listFriends,
@@ -250,7 +248,7 @@ export const ownInvitationView = (invitation: Invitation, mailbox: Mailbox): Inv
   ...(mailbox.state() !== "none" && { code: shortCodeOf(invitation) }),
 });
 
-function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): FriendView {
+function friendView(friend: Friend, deps: FriendsViewDeps): FriendView {
   const { card, sinceMs, secret } = friend;
   const { conversations, remoteFriends } = deps;
   const conversation = conversations.with(card.key);
@@ -276,7 +274,7 @@ function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): 
     elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",
     ...(remote?.hat && { hat: { ...remote.hat } }),
     lastSentState,
-    standing: userData.get(deletedFriends, card.key) ? "deleted" : standing,
+    standing: deps.gate.standingOf(card) === "deleted" ? "deleted" : standing,
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
     lastLetter:
       lastLetter === undefined ? null : toMessageView(conversations, card.key, lastLetter),
@@ -300,7 +298,7 @@ export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): Friend
   // The gate would omit a blocked friend, but its messages must not be counted either.
   const all = listFriends(userData)
     .filter(({ card }) => gate.standingOf(card) !== "blocked")
-    .map((friend) => friendView(friend, userData, deps));
+    .map((friend) => friendView(friend, deps));
   return {
     all,
     invitations: listOpenInvitations(userData, nowMs).map((invitation) => ({

@@ -13,7 +13,7 @@ import type { Cancel } from "../../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { keySchema } from "../../../nara/base/schemas.ts";
 import { cleanText, excessCharacters, isBlank } from "../../../nara/codec/written-text.ts";
-import { type ApiOf, builtInService } from "../../../nara/runtime/service.ts";
+import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { activityFeedService } from "../../activity/feed.ts";
 import { directMail } from "../../base/direct-mail.ts";
@@ -21,7 +21,7 @@ import { type Hand, hands } from "../../base/hands.ts";
 import { awaitsConnection } from "../../base/server-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
-import { gateService } from "../gate.ts";
+import { gateService, type NaraGate } from "../gate.ts";
 import { naraCacheService } from "../nara-cache.ts";
 import { removalsService } from "../removals.ts";
 import { befriendingCommands } from "./befriending.ts";
@@ -189,7 +189,7 @@ export const friendsService = builtInService({
       views: { friends: view },
       commands: {
         ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
-        ...conversationCommands(nara, conversations, needs.removals),
+        ...conversationCommands(nara, conversations, gate),
       },
     };
   },
@@ -198,7 +198,7 @@ export const friendsService = builtInService({
 function conversationCommands(
   nara: FriendsContext,
   conversations: Conversations,
-  { validateRecipient }: ApiOf<typeof removalsService>,
+  { validateRecipient }: NaraGate,
 ) {
   const { userData } = nara;
 
@@ -313,8 +313,7 @@ function conversationCommands(
     withFriend((transaction, key, ...args: Args) => {
       const name = findFriend(userData, key)?.card.name ?? "";
       if (isBlocked(userData, key)) return err({ code: "blocked" });
-      if (userData.get(deletedFriends, key)) return err({ code: "erased-recipient", name });
-      return validateRecipient({ name, key }) ?? run(transaction, key, ...args);
+      return validateRecipient(name, key) ?? run(transaction, key, ...args);
     });
 
   return {

@@ -85,8 +85,9 @@ export interface CooldownStore {
 }
 
 /** Returns an error if the server has removed the named nara. */
-type TargetValidator = (
+export type TargetValidator = (
   name: string,
+  key?: string,
 ) => Result<never, { code: "erased-recipient" | "blocked-recipient"; name: string }> | undefined;
 
 export const socialService = builtInService({
