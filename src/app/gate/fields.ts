@@ -7,6 +7,7 @@ import { cleanText } from "../../nara/codec/written-text.ts";
 import { stamps } from "../../nara/events/gestures.ts";
 import { hasQuips } from "../../nara/events/quips.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { NaraReference, Visibility } from "./standing.ts";
 
 export type Data = Readonly<Record<string, unknown>>;
@@ -59,9 +60,10 @@ const formed =
 
 const matching = (form: RegExp): TextRule => formed((text) => (form.test(text) ? text : ""));
 
-const emoji = formed((text) =>
-  text.replace(/(?!\p{VS}|\u200d|\p{Emoji_Modifier})\P{Extended_Pictographic}/gu, ""),
-);
+export const emojiIn = (text: string): string =>
+  text.replace(/(?!\p{VS}|\u200d|\p{Emoji_Modifier})\P{Extended_Pictographic}/gu, "");
+
+const emoji = formed(emojiIn);
 const naraId = matching(/^[1-9A-HJ-NP-Za-km-z]{42,44}$/);
 const eventId: TextRule = (id) => (/^[\da-f]+$/.test(id) ? id : "");
 const colour: TextRule = (text, { author }) =>
@@ -72,6 +74,12 @@ const unfolded: TextRule = (text, { author }) => (author.text === "shown" ? text
 
 /** Text that is already behind a tap, or that the user has read. */
 const opened: TextRule = (text, { author }) => (author.text === "removed" ? "" : text);
+
+/** The naras in an event's JSON. Its facts omit some, such as the signer of a rejected event. */
+const namesIn = (json: string): string[] =>
+  [...json.matchAll(/"(?:emitter|actor|target|observer|subject|witness)": ?"([^"]+)"/g)]
+    .map(([, name = ""]) => name)
+    .filter(isValidPeerName);
 
 const rules = {
   name: subject,
@@ -120,7 +128,7 @@ const rules = {
   text: (text, field) => (field.record.authorKey ? opened : unfolded)(text, field),
   /** An event's JSON. Escapes keep it equal, and keep invisible characters from taking effect. */
   source: (json, field) =>
-    opened(json, field).replace(/\p{Cf}/gu, (character) =>
+    opened(namesIn(json).every(field.mayName) ? json : "", field).replace(/\p{Cf}/gu, (character) =>
       character.replace(/./g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`),
     ),
 

@@ -5,6 +5,7 @@
  * be drawn while it is offline.
  */
 
+import { emojiIn } from "../../app/gate/fields.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type {
@@ -56,7 +57,9 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
     const stored = isComplete ? undefined : describeStored(name, await rows.read(name));
     const nara = known && stored ? withEarlierAppearance(known, stored) : (known ?? stored);
     if (nara === undefined || blocklist.hasNara(nara.publicKey)) return undefined;
-    return village === firstVillage ? nara : { ...nara, village };
+    // To an embed, every nara is a stranger.
+    const shown = { ...nara, flair: emojiIn(nara.flair) };
+    return village === firstVillage ? shown : { ...shown, village };
   };
 
   return {
