@@ -1,0 +1,33 @@
+/** What a page receives from its nara, as the host (worker/host/host.ts) passes it on. */
+import type { AppNara } from "../../src/app/app-nara.ts";
+import { gateService } from "../../src/app/services/gate.ts";
+import { sleepersService } from "../../src/app/view/sleepers.ts";
+import { type TraceBatch, watchTrace } from "../../src/app/view/trace-view.ts";
+import { withDelta } from "../../src/app/view/view-parts.ts";
+import type { Clock } from "../../src/nara/base/ports.ts";
+import { ok } from "../../src/nara/base/result.ts";
+
+/** The services that a browser adds to fill its list of neighbours. */
+export const pageServices = [sleepersService];
+
+export function openPageFeed(nara: AppNara, clock: Clock) {
+  const gate = nara.runtime.apiOf(gateService);
+  const snapshot = () => gate.admit(nara.view());
+  let followed = snapshot();
+  const trace: TraceBatch[] = [];
+  nara.watch((delta) => (followed = withDelta(followed, gate.admit(delta))));
+  gate.onChange(() => (followed = snapshot()));
+  watchTrace(nara, clock, (batch) => trace.push(gate.admit(batch)));
+  return {
+    /** The view of a page that opens now. */
+    snapshot,
+    /** The view of a page that has been open all the time. */
+    followed: () => followed,
+    /** Returns the trace since the last call. */
+    takeTrace: () => trace.splice(0),
+    async run(command: string, args: readonly unknown[]) {
+      const result = await nara.runtime.commands.get(command)!.run(args);
+      return result.ok ? ok(gate.admitMember<unknown>(command, result.value)) : result;
+    },
+  };
+}
