@@ -43,7 +43,7 @@ export function createMergeRun(port: Crypto, known: readonly MixedNara[]): Merge
     }),
     ledger,
     me: "me",
-    keyring,
+    directory: keyring,
     tierOf,
     clock,
     personality: { agreeableness: 50, sociability: 50, chill: 50 },

@@ -50,7 +50,7 @@ const publicKeyOf = (name: string): string => encodeBase64(keyPairOf(name).publi
  */
 async function receive(nara: AppNara, events: readonly SyncEvent[]): Promise<void> {
   for (const name of events.flatMap(namesIn))
-    nara.runtime.keyring.pin(name, undefined, publicKeyOf(name));
+    nara.runtime.directory.pin(name, undefined, publicKeyOf(name));
   const signed = events.map((event) =>
     signSyncEvent(event, actorOf(event), keyPairOf(actorOf(event))),
   );

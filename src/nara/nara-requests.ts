@@ -51,7 +51,7 @@ export function createNaraRequests(
   const history = runtime.apiOf(historyService);
   const presence = runtime.apiOf(presenceService);
   const coordinates = runtime.apiOf(coordinatesService);
-  const { mesh, keyring, ledger, projections, ingestion } = runtime;
+  const { mesh, directory, ledger, projections, ingestion } = runtime;
   const workBudget = createWorkBudget({
     clock: ports.clock,
     tierOf: runtime.trust.tierOf,
@@ -70,7 +70,7 @@ export function createNaraRequests(
     workBudget,
     me: runtime.me,
     keyPair,
-    keyring,
+    directory,
     ledger,
     lives: runtime.lives,
     clout: {

@@ -21,7 +21,7 @@ import type { Personality } from "../../src/nara/identity/appearance.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { createEventVerifier, type EventOrigin } from "../../src/nara/trust/event-verifier.ts";
 import { createIngestion } from "../../src/nara/trust/ingestion.ts";
-import { createKeyring, type WritableKeyring } from "../../src/nara/trust/keyring.ts";
+import { createKeyring } from "../../src/nara/trust/keyring.ts";
 import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 
 const crypto = createNodeCrypto(createSystemClock());
@@ -95,7 +95,7 @@ export const allOrigins: readonly EventOrigin[] = Object.values(originsByPath);
 
 export interface AttackedNara {
   readonly ledger: Ledger;
-  readonly keyring: WritableKeyring;
+  readonly keyring: ReturnType<typeof createKeyring>;
   /** Names of the event authors whose keys alice did not know. */
   readonly unknown: readonly string[];
   /** Number of events dropped so far, by reason. */
@@ -149,7 +149,7 @@ export function createAttackedNara(
   const ingestion = createIngestion({
     verifier,
     ledger,
-    keyring,
+    directory: keyring,
     tierOf,
     me: alice.name,
     personality: options.personality ?? { agreeableness: 50, sociability: 50, chill: 50 },

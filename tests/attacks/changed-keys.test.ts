@@ -20,14 +20,14 @@ async function createScene() {
   const { clock, broker, join } = createNetwork({ crypto });
   const bootstrapKey = encodeBase64(crypto.keyPair(seedOf("guide")).publicKey);
   const alice = join("alice", { bootstrapPeers: [{ name: "guide", publicKey: bootstrapKey }] });
-  const { keyring, ledger, trust, ingestion } = alice.runtime;
+  const { directory, ledger, trust, ingestion } = alice.runtime;
   const bob = createScriptedNara("bob", crypto);
   const impostor = createScriptedNara("bob", crypto, "impostor");
   await clock.pass({ seconds: 5 });
   trust.setRecommended([{ name: "bob", publicKey: bob.publicKey }]);
   for (const name of ["carol", "dave"])
-    keyring.pin(name, undefined, createScriptedNara(name, crypto).publicKey);
-  keyring.pin("bob", undefined, impostor.publicKey);
+    directory.pin(name, undefined, createScriptedNara(name, crypto).publicKey);
+  directory.pin("bob", undefined, impostor.publicKey);
 
   const lieAbout = (startTimeS: number): SyncEvent =>
     impostor.observation(
@@ -38,13 +38,13 @@ async function createScene() {
     Promise.all([ingestion.ingest(events, { path: "sync", from }), clock.pass({ seconds: 1 })]);
   /** Evicts the impostor's key, as a flood of names would, and lets the server name the real bob. */
   const giveNameToOwner = async (): Promise<void> => {
-    keyring.forget("bob");
-    keyring.pin("bob", undefined, bob.publicKey, "server");
+    directory.forget("bob");
+    directory.pin("bob", undefined, bob.publicKey, "server");
     broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
     await clock.pass({ seconds: 1 });
     expect(trust.tierOf("bob")).toBe("trusted");
   };
-  return { clock, broker, keyring, ledger, bob, lieAbout, sendAs, giveNameToOwner };
+  return { clock, broker, directory, ledger, bob, lieAbout, sendAs, giveNameToOwner };
 }
 
 const forms = { signed: (event: SyncEvent) => event, unsigned: withoutSignature };
@@ -67,9 +67,9 @@ test("hearsay retains its other vouchers when one voucher's name is pinned to an
 });
 
 test("replayed hey_theres of an offline nara that bootstrap peers know do not purge its reports", async () => {
-  const { clock, broker, keyring, ledger, bob, sendAs } = await createScene();
-  keyring.forget("bob");
-  keyring.pin("bob", undefined, bob.publicKey);
+  const { clock, broker, directory, ledger, bob, sendAs } = await createScene();
+  directory.forget("bob");
+  directory.pin("bob", undefined, bob.publicKey);
   await clock.pass({ minutes: 5 });
   const fields = { subject: "carol", type: "first-seen", importance: 3n, start_time: 1000n };
   const report = bob.observation(fields, clock.nowNs());
@@ -84,14 +84,14 @@ test("replayed hey_theres of an offline nara that bootstrap peers know do not pu
 test.each(["signed", "unsigned"] as const)(
   "the rest of a batch of %s reports is dropped if its sender's key changes during ingestion",
   async (form) => {
-    const { keyring, ledger, bob, lieAbout, sendAs } = await createScene();
+    const { directory, ledger, bob, lieAbout, sendAs } = await createScene();
     const lies = repeat(3, (index) => forms[form](lieAbout(1000 + index)));
     const unsubscribe = ledger.onAdd(() => {
       unsubscribe();
-      keyring.pin("bob", undefined, bob.publicKey, "server");
+      directory.pin("bob", undefined, bob.publicKey, "server");
     });
     await sendAs("bob", lies);
-    expect(keyring.keyOf("bob")).toBe(bob.publicKey);
+    expect(directory.keyOf("bob")).toBe(bob.publicKey);
     expect(lies.filter(({ id }) => ledger.has(id))).toEqual([]);
   },
 );

@@ -84,7 +84,7 @@ const plaza: DeliveryPath = {
       personality: chilledPersonality,
     });
     const { runtime } = mock;
-    for (const peer of known) runtime.keyring.pin(peer.name, peer.id, peer.publicKey);
+    for (const peer of known) runtime.directory.pin(peer.name, peer.id, peer.publicKey);
     await runtime.start();
     await mock.clock.advance(1);
     mock.plaza.inject(topics[event.kind] ?? "", utf8(encodeSyncEvent(event)));

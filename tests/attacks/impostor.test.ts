@@ -69,7 +69,7 @@ test.each(["comes", "stays away"])(
   "the same holds if the impostor's key was evicted, and the owner %s",
   async (owner) => {
     const { clock, broker, page, respond, findForgeries } = await createScene("dora");
-    page.runtime.keyring.forget("anna");
+    page.runtime.directory.forget("anna");
     if (owner === "comes") broker.inject("nara/plaza/hey_there", anna.heyThere(clock.nowNs()));
     respond();
     await clock.pass({ seconds: 5 });

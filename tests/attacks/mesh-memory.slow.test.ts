@@ -49,7 +49,7 @@ function createScene() {
     },
   });
   nara.start();
-  nara.runtime.keyring.pin("eve", eve.id, eve.publicKey);
+  nara.runtime.directory.pin("eve", eve.id, eve.publicKey);
   const post = async (path: string, body: Uint8Array, headers: ReadonlyMap<string, string>) => {
     if (handle === undefined) throw new Error("the nara has registered no request handler");
     return (await handle({ method: "POST", target: path, headers, body })).status;

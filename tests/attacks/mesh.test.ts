@@ -42,7 +42,7 @@ async function createScene(respondAsEve: MeshHandler) {
   const bob = network.join("bob", { meshIp: addresses.bob });
   network.join("eve", { meshIp: addresses.eve });
   await network.clock.pass({ minutes: 3 });
-  bob.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  bob.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await bob.runtime.ingestion.ingest(history(network), { path: "import", from: "bob" });
   const eveMesh = network.mesh.join(addresses.eve);
   let requestCount = 0;
@@ -51,7 +51,7 @@ async function createScene(respondAsEve: MeshHandler) {
     return respondAsEve(request);
   });
   const carol = network.join("carol", { meshIp: addresses.carol });
-  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  carol.runtime.directory.pin("witness", witness.id, witness.publicKey);
   carol.runtime.mesh.peers.setProven("eve", addresses.eve);
   return { network, bob, carol, requestsToEve: () => requestCount };
 }

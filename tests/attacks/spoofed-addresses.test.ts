@@ -43,10 +43,10 @@ function createScene({ isBootstrapPeer }: { readonly isBootstrapPeer: boolean })
     }),
   });
   const bob = join("bob", { meshIp: bobsIp });
-  bob.runtime.keyring.pin("alice", undefined, alice.runtime.me.publicKey);
+  bob.runtime.directory.pin("alice", undefined, alice.runtime.me.publicKey);
   // Without a plaza, bob sends no hey_there, so he has to be marked as online by hand.
   bob.runtime.lives.recordContact("bob", msOf(clock.nowNs()));
-  alice.runtime.keyring.pin("bob", undefined, publicKey);
+  alice.runtime.directory.pin("bob", undefined, publicKey);
   const mallory = mesh.join(mallorysIp);
   const proxied: string[] = [];
   mallory.serve(async (request) => {
@@ -91,7 +91,7 @@ test("a bootstrap peer's signed response cannot be replayed as its response to /
   const [method, path] = ["POST", "/events/sync"];
   const keyPair = createSimulatedCrypto().keyPair(seedOf("alice of the seed"));
   const mallory = mesh.join("100.64.0.67");
-  bob.runtime.keyring.pin("carol", undefined, "the key of carol");
+  bob.runtime.directory.pin("carol", undefined, "the key of carol");
   bob.runtime.lives.recordContact("carol", msOf(clock.nowNs()));
   await clock.pass({ seconds: 10 });
   const headers = new Map(signRequest({ name: "alice", keyPair }, clock.nowNs(), { method, path }));

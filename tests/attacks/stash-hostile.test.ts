@@ -327,14 +327,14 @@ test("the owner of a key can set its own id once, and cannot take the id of anot
   const { mock, drops } = createScene();
   const bob = mock.peer("bob");
   const carol = mock.stranger("carol");
-  mock.runtime.keyring.pin("carol", undefined, carol.publicKey);
+  mock.runtime.directory.pin("carol", undefined, carol.publicKey);
   expect((await mock.deliver(carol, stashStore, storePayloadOf(carol))).type).toBe("accepted");
   expect(mock.runtime.keyring.idOf("carol")).toBe(carol.id);
   const stolen = await mock.deliver(carol, stashStore, storePayloadOf(bob), { fromId: bob.id });
   expect(stolen).toMatchObject({ reason: "id_conflict" });
   // The sender's name is unsigned, so an attacker can replay the message under another name. The
   // replay must be dropped without blocking the original.
-  mock.runtime.keyring.pin("dave", undefined, carol.publicKey, "newspaper");
+  mock.runtime.directory.pin("dave", undefined, carol.publicKey, "newspaper");
   const original = carol.say(stashStore, storePayloadOf(carol, { ts: 1_767_225_601 }));
   const renamed = await mock.runtime.receiveFromPeer(
     original.replace('"from":"carol"', '"from":"dave"'),
@@ -347,7 +347,7 @@ test("the owner of a key can set its own id once, and cannot take the id of anot
 test("a nara that claims the id of an owner does not get its note, and nobody can use the id of the receiver", async () => {
   const { mock, latestResponse } = createScene();
   const [bob, mallory] = [mock.peer("bob"), mock.stranger("mallory")];
-  mock.runtime.keyring.pin("mallory", undefined, mallory.publicKey);
+  mock.runtime.directory.pin("mallory", undefined, mallory.publicKey);
   mock.runtime.mesh.peers.setProven("mallory", mockAddressOf("mallory"));
   await mock.deliver(bob, stashStore, storePayloadOf(bob));
   const requestAs = (fromId: string) =>
@@ -364,7 +364,7 @@ test.for(["id", "name"])(
     const bob = mock.peer("bob");
     const fromId = claim === "id" ? bob.id : "@bob";
     const mallory = mock.stranger("mallory");
-    mock.runtime.keyring.pin("mallory", undefined, mallory.publicKey);
+    mock.runtime.directory.pin("mallory", undefined, mallory.publicKey);
     mock.runtime.mesh.peers.setProven("mallory", mockAddressOf("mallory"));
     await mock.deliver(mallory, stashRequest, { owner_id: fromId, request_id: "" }, { fromId });
     await mock.clock.advance(0);

@@ -80,7 +80,7 @@ export async function createVotingNara(
   });
   const { checkpoints, clock, runtime } = voter;
   const learnKeyOf = ({ name, id, publicKey }: SigningNara): void => {
-    runtime.keyring.pin(name, id, publicKey);
+    runtime.directory.pin(name, id, publicKey);
     runtime.lives.restore(name, { ...unknownLife, startMs: Number(startTimeS) * 1000 });
     markAsOurs(runtime, name);
   };

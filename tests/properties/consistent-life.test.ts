@@ -23,7 +23,7 @@ async function startAlice() {
   alice.setWebApi(createNaraWebApi);
   const bob = createScriptedNara("bob", crypto);
   await clock.pass({ minutes: 3 });
-  alice.runtime.keyring.pin("bob", "id-of-bob", bob.publicKey);
+  alice.runtime.directory.pin("bob", "id-of-bob", bob.publicKey);
 
   const publish = async (topic: string, message: Uint8Array): Promise<void> => {
     broker.inject(topic, message);
@@ -149,7 +149,7 @@ test("five restart reports numbered 1 to 5, each from a different observer, give
   for (const number of [1n, 2n, 3n, 4n, 5n]) {
     const name = `observer-${number}`;
     const observer = createScriptedNara(name, crypto);
-    alice.runtime.keyring.pin(name, undefined, observer.publicKey);
+    alice.runtime.directory.pin(name, undefined, observer.publicKey);
     const atNs = nowNs - (10n - number) * 600_000_000_000n;
     const restart = { type: "restart", subject: "bob", importance: 3n, restart_num: number };
     const start_time = BigInt(secondsOf(nowNs) - 86_400);

@@ -96,7 +96,7 @@ export async function createVoter(options: {
     ],
   });
   clock.beforeNext(() => runtime.settled());
-  for (const { name, id, publicKey } of knows) runtime.keyring.pin(name, id, publicKey);
+  for (const { name, id, publicKey } of knows) runtime.directory.pin(name, id, publicKey);
   // Restore each nara as OFFLINE, so that its uptime does not grow while time passes.
   const believe = (name: string, { restarts, totalUptimeS, startTimeS }: CheckpointStats): void => {
     runtime.lives.restore(name, {

@@ -114,7 +114,7 @@ coverSections("presence.json", {
     describe("under another pinned key", () => {
       testCases(cases, async (vector) => {
         const receiver = createTestReceiver(vector.me);
-        receiver.keyring.pin(JSON.parse(vector.wire).From, undefined, keyOfNobody);
+        receiver.directory.pin(JSON.parse(vector.wire).From, undefined, keyOfNobody);
         expect(await receiver.deliver(howdyBehaviour, howdyTopic, vector.wire)).toBeUndefined();
       });
     });
@@ -152,7 +152,7 @@ coverSections("presence.json", {
     describe("under another pinned key", () => {
       testCases(cases, async (vector) => {
         const receiver = createTestReceiver(vector.receiver ?? listenerName);
-        receiver.keyring.pin(authorOf(vector.topic), undefined, keyOfNobody);
+        receiver.directory.pin(authorOf(vector.topic), undefined, keyOfNobody);
         expect(await receiver.deliver(newspaper, vector.topic, vector.wire)).toBeUndefined();
       });
     });

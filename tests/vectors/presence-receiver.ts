@@ -27,8 +27,8 @@ import {
   newspaperStatusText,
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
+import type { Directory } from "../../src/nara/trust/directory.ts";
 import type { IngestedEvent } from "../../src/nara/trust/ingestion.ts";
-import type { WritableKeyring } from "../../src/nara/trust/keyring.ts";
 import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { createNetwork } from "../support/network.ts";
 import type { SeededSigner } from "./signers.ts";
@@ -67,7 +67,7 @@ export const signText = (signer: SeededSigner, text: string): string =>
   encodeBase64(keyPairOf(signer).sign(utf8(text)));
 
 export interface TestReceiver {
-  readonly keyring: WritableKeyring;
+  readonly directory: Directory;
   /** Delivers a message, and resolves with it if it was accepted. */
   deliver<Payload>(
     behaviour: Behaviour<Payload>,
@@ -120,7 +120,7 @@ export function createTestReceiver(name: string): TestReceiver {
     return result;
   };
   return {
-    keyring: state.keyring,
+    directory: state.directory,
     deliver: async (kind, topic, text) => (await receive(kind, topic, text)).message as never,
     deliverEvent: async (kind, text) =>
       (await receive(kind, kind.plaza?.filter ?? "", text)).ingested,
@@ -167,7 +167,7 @@ export async function naraAfterReceiving(
   if (greeter !== undefined && greeter !== name) network.join(greeter);
   await network.clock.pass({ seconds: greetedAgoS - 2 });
   for (const { name, publicKey, life, hasSentStatus } of neighbours) {
-    nara.runtime.keyring.pin(name, undefined, publicKey);
+    nara.runtime.directory.pin(name, undefined, publicKey);
     nara.runtime.lives.restore(name, life);
     const signer = hasSentStatus ? testIdentityNamed(name) : undefined;
     if (signer !== undefined) network.broker.inject(newspaperTopic(name), newspaperOf(signer));

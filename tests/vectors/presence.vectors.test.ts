@@ -260,7 +260,7 @@ async function checkChauIn(vector: ReceivedCase): Promise<void> {
   const record = vector.known?.[0];
   const receiver = createTestReceiver(listenerName);
   const pinned = record && testIdentityNamed(record.name);
-  if (pinned !== undefined) receiver.keyring.pin(pinned.name, undefined, pinned.publicKey);
+  if (pinned !== undefined) receiver.directory.pin(pinned.name, undefined, pinned.publicKey);
   const ingested = await receiver.deliverEvent(chau, vector.wire);
   expect(ingested !== undefined).toBe(
     vector.inLedger && !isDroppedByUs(vector.wire, pinned?.publicKey),
@@ -311,7 +311,7 @@ async function checkKeyChange(
   const decoded = decodeSyncEvent(vector.wire);
   const receiver = createTestReceiver(listenerName);
   if (decoded.ok && (decoded.value.kind === "hey-there" || decoded.value.kind === "chau")) {
-    receiver.keyring.pin(decoded.value.payload.From, undefined, keyOfNobody);
+    receiver.directory.pin(decoded.value.payload.From, undefined, keyOfNobody);
   }
   expect(await receiver.deliverEvent(kind, vector.wire)).toBeUndefined();
 }

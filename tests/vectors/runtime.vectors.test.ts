@@ -134,7 +134,7 @@ async function checkReceive(vector: ReceiveCase): Promise<void> {
   });
   for (const { name, id, publicKey } of people) {
     // The receiver knows the ids and keys of all other recorded naras.
-    if (name !== vector.me) mock.runtime.keyring.pin(name, id, publicKey);
+    if (name !== vector.me) mock.runtime.directory.pin(name, id, publicKey);
   }
   const result = await mock.runtime.receiveFromPeer(vector.wire);
   const stricter = !hasMatchingId(vector.wire);

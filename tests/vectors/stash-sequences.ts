@@ -181,7 +181,7 @@ async function replayAsOwner(
   if (nara === undefined) throw new Error("no runtime");
   const name = response?.from ?? "peer";
   const confidant = mock.stranger(name);
-  mock.runtime.keyring.pin(name, request.to_id, confidant.publicKey);
+  mock.runtime.directory.pin(name, request.to_id, confidant.publicKey);
   mock.runtime.mesh.peers.setProven(name, mockAddressOf(name));
   const client = createConfidantClient(nara);
   const to = { name, id: request.to_id };
@@ -240,7 +240,7 @@ async function replayAsConfidant(
   });
   for (const { name, id, publicKey } of people) {
     if (id === confidant.id) continue;
-    mock.runtime.keyring.pin(name, id, publicKey);
+    mock.runtime.directory.pin(name, id, publicKey);
     mock.runtime.mesh.peers.setProven(name, mockAddressOf(name));
   }
   // Store the stashes of the owners that have no recorded request. Each is signed with its owner's

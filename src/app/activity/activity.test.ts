@@ -48,7 +48,7 @@ const report = (type: string, observer: string, subject: string, ms = 0) =>
 async function naraWith(events: readonly SyncEvent[]) {
   const nara = createAppNetwork({ crypto }).join(me);
   for (const event of events) {
-    for (const name of namesIn(event)) nara.runtime.keyring.pin(name, undefined, keyOf(name));
+    for (const name of namesIn(event)) nara.runtime.directory.pin(name, undefined, keyOf(name));
     const signed = signSyncEvent(event, actorOf(event), keyPairOf(actorOf(event)));
     expect(await nara.restoreEvents([signed])).toMatchObject({ added: 1 });
   }

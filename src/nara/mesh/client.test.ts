@@ -51,7 +51,7 @@ beforeEach(() => {
   client = createMeshClient({
     transport: mesh.join("100.64.0.1"),
     me: alice,
-    keyring: naraOf(alice).keyring,
+    directory: naraOf(alice).keyring,
     clock,
     crypto: noble,
     peers,
@@ -311,7 +311,7 @@ describe("addresses that alice uses", () => {
     const stalled = createMeshClient({
       transport: { ...noMesh, send: () => new Promise(() => {}) },
       me: alice,
-      keyring: naraOf(alice).keyring,
+      directory: naraOf(alice).keyring,
       clock,
       crypto: noble,
       peers,
@@ -336,7 +336,7 @@ describe("a nara that alice does not know", () => {
       me: "alice",
       clock,
       peers,
-      keyring: naraOf(alice).keyring,
+      directory: naraOf(alice).keyring,
       client: { queryPeer, ping: async () => err({ type: "timeout", message: "dave is away" }) },
       hints: async () => [],
       neighbours: () => ["bob"],

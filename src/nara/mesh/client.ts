@@ -48,7 +48,8 @@ import {
   type Zine,
   zineClaim,
 } from "../sync/zine.ts";
-import { verifyListAndConfirmName, type WritableKeyring } from "../trust/keyring.ts";
+import type { Directory } from "../trust/directory.ts";
+import { verifyListAndConfirmName } from "../trust/keyring.ts";
 import {
   coordinatesResponse,
   peerQueryResponse,
@@ -218,7 +219,7 @@ const successBody = struct({ from: text, success: bool });
 export interface MeshClientDeps {
   readonly transport: Pick<MeshTransport, "send" | "address" | "withListRequest">;
   readonly me: Author;
-  readonly keyring: Pick<WritableKeyring, "keyOf" | "pin">;
+  readonly directory: Pick<Directory, "keyOf" | "pin">;
   readonly clock: Clock;
   readonly crypto: Pick<Crypto, "verify">;
   readonly peers: PeerRegistry;
@@ -230,7 +231,7 @@ export interface MeshClientDeps {
 }
 
 export function createMeshClient(deps: MeshClientDeps): MeshClient {
-  const { transport, me, keyring, clock, crypto, peers, tracer } = deps;
+  const { transport, me, directory, clock, crypto, peers, tracer } = deps;
   let openRequests = 0;
   const withListRequest = transport.withListRequest ?? ((requestNow) => requestNow({}));
 
@@ -255,7 +256,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     request: PeerRequest,
     response: MeshResponse,
   ): PeerResult<MeshResponse> => {
-    const signed = await verifyResponse(response, { keyOf: keyring.keyOf, crypto });
+    const signed = await verifyResponse(response, { keyOf: directory.keyOf, crypto });
     if (!signed.ok) return untrusted(request, dropReasons[signed.error.type], signed.error.text);
     if (signed.value.name !== name)
       return untrusted(
@@ -387,7 +388,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     if (!response.ok) return response;
     const rttMs = clock.monotonicMs() - sentMs;
     const { from, public_key: publicKey, mesh_ip: meshIp } = response.value;
-    const pinned = keyring.keyOf(name);
+    const pinned = directory.keyOf(name);
     if (from !== name)
       return untrusted(request, "not_its_author", `${from} responded instead of ${name}`);
     if (pinned !== undefined && pinned !== publicKey) {

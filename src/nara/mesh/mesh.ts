@@ -8,7 +8,7 @@
 import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { BootstrapPeer, Cancel, MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
-import type { WritableKeyring } from "../trust/keyring.ts";
+import type { Directory } from "../trust/directory.ts";
 import { createMeshClient, type MeshClient, type MeshClientDeps } from "./client.ts";
 import type { PeerRegistry } from "./peers.ts";
 import { createPeerLocator } from "./private-mesh.ts";
@@ -49,23 +49,23 @@ export interface Mesh {
 export interface MeshDeps extends MeshClientDeps {
   readonly transport: MeshTransport;
   readonly log: ErrorLog;
-  readonly keyring: Pick<WritableKeyring, "keyOf" | "pin">;
+  readonly directory: Pick<Directory, "keyOf" | "pin">;
   neighbours(): readonly Neighbour[];
 }
 
 export function createMesh(deps: MeshDeps): Mesh {
-  const { transport, me, clock, keyring, peers } = deps;
+  const { transport, me, clock, directory, peers } = deps;
   const client = createMeshClient(deps);
   const hints: MeshHints = transport.hints ?? (async () => []);
   const resolveKey = createKeyResolver({
     me: me.name,
     clock,
-    keyring,
+    directory,
     client,
     peers,
     hints,
     neighbours: () =>
-      reachableNeighbours({ keyring, mesh: { peers } }, deps).map(({ name }) => name),
+      reachableNeighbours({ keyring: directory, mesh: { peers } }, deps).map(({ name }) => name),
   });
   return {
     client,

@@ -21,7 +21,7 @@ function setUp(
   const resolveKey = createKeyResolver({
     me: "alice",
     clock,
-    keyring,
+    directory: keyring,
     peers,
     neighbours: () => neighbours,
     hints: async (name) => listed.filter((hint) => hint.name === name),

@@ -12,7 +12,7 @@ import type { Clock, MeshHint, MeshHints } from "../base/ports.ts";
 import { perMinute, TokenBucket } from "../base/token-bucket.ts";
 import { decodePublicKey } from "../codec/base64.ts";
 import { isValidPeerName } from "../identity/names.ts";
-import type { WritableKeyring } from "../trust/keyring.ts";
+import type { Directory } from "../trust/directory.ts";
 import type { MeshClient } from "./client.ts";
 import type { PeerRegistry } from "./peers.ts";
 
@@ -28,7 +28,7 @@ interface KeyResolverDeps {
   /** The name of this nara. */
   readonly me: string;
   readonly clock: Pick<Clock, "monotonicMs">;
-  readonly keyring: Pick<WritableKeyring, "keyOf" | "pin">;
+  readonly directory: Pick<Directory, "keyOf" | "pin">;
   readonly client: Pick<MeshClient, "ping" | "queryPeer">;
   readonly peers: Pick<PeerRegistry, "addHint">;
   readonly hints: MeshHints;
@@ -51,7 +51,7 @@ const retryDelayMs = 600_000;
 const maxRememberedNames = 1000;
 
 export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
-  const { me, clock, keyring, client, peers } = deps;
+  const { me, clock, directory, client, peers } = deps;
   const lookups = new TokenBucket(lookupRate, clock);
   const lastQueriedMs = new BoundedMap<string, number>(maxRememberedNames);
 
@@ -61,7 +61,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
     peers.addHint(name, meshIp);
     const response = await client.ping(name);
     if (!response.ok || response.value.publicKey !== publicKey) return false;
-    return keyring.pin(name, undefined, publicKey, "lookup") === undefined;
+    return directory.pin(name, undefined, publicKey, "lookup") === undefined;
   };
 
   /** Queries the neighbours in turn, following their redirects, until a neighbour reports a key. */
@@ -90,7 +90,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
   };
 
   return async (name, candidate) => {
-    if (name === me || !isValidPeerName(name) || keyring.keyOf(name) !== undefined) return false;
+    if (name === me || !isValidPeerName(name) || directory.keyOf(name) !== undefined) return false;
     if (candidate !== undefined) return pinIfConfirmed(candidate);
     if (!lookups.take()) return false;
     const listed = (await deps.hints(name)).find((hint) => hint.name === name);

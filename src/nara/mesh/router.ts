@@ -61,8 +61,8 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     endpointsOf(deps).map((endpoint) => [endpoint.path, endpoint]),
   );
   const replays = createReplayGuard(deps.clock);
-  const { me, keyPair, clock, crypto, keyring, workBudget, tracer } = deps;
-  const auth = { keyOf: keyring.keyOf, crypto };
+  const { me, keyPair, clock, crypto, directory, workBudget, tracer } = deps;
+  const auth = { keyOf: directory.keyOf, crypto };
 
   const dropRequest = (path: MeshPath, reason: DropReason, peer?: string, eventCount?: number) => {
     deps.countDrop(reason, eventCount);
@@ -152,7 +152,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     const claimed = headers.get(nameHeader);
     const { clientIp } = anonymousCaller(headers);
     // Check the rate limit first, because verifying the signature is expensive.
-    const isKnown = claimed !== undefined && keyring.keyOf(claimed) !== undefined;
+    const isKnown = claimed !== undefined && directory.keyOf(claimed) !== undefined;
     const earlyRejection = isKnown
       ? checkRateLimit({ name: claimed, clientIp }, endpoint, body)
       : undefined;

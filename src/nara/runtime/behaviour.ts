@@ -20,7 +20,7 @@ import type { Clock, KeyPair, PlazaQos, SignatureClaim } from "../base/ports.ts"
 import { err, type Result } from "../base/result.ts";
 import type { EventKind } from "../events/event-kind.ts";
 import type { EventKindName, Payloads } from "../events/sync-event.ts";
-import type { WritableKeyring } from "../trust/keyring.ts";
+import type { Directory } from "../trust/directory.ts";
 
 /**
  * A message that a nara sends or receives, independent of its envelope. Messages are immutable, so
@@ -288,7 +288,7 @@ export interface Self {
 export interface ReceiveStageDeps {
   readonly me: Self;
   readonly clock: Pick<Clock, "nowNs">;
-  readonly keyring: WritableKeyring;
+  readonly directory: Directory;
   /** The ids of recently verified messages, for deduplication. */
   readonly verifiedIds: Map<string, true>;
   /**

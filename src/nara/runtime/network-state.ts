@@ -21,7 +21,7 @@ import type { CloutGiver } from "../projections/clout.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
 import { createDirectory, type Directory } from "../trust/directory.ts";
 import { createIgnoredEvents, type IgnoredEvents } from "../trust/ignored-events.ts";
-import { createKeyring, type WritableKeyring } from "../trust/keyring.ts";
+import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 import type { EventGate } from "./event-queries.ts";
@@ -59,7 +59,8 @@ const silenceTimeoutMs = {
 /** Everything that a nara knows about the network. It is held only in memory. */
 export interface NetworkState {
   readonly directory: Directory;
-  readonly keyring: WritableKeyring;
+  /** The directory, for code that only reads keys. */
+  readonly keyring: Keyring & Pick<Directory, "forget">;
   readonly peers: PeerRegistry;
   readonly neighbourStore: NeighbourStore;
   readonly ledger: Ledger;

@@ -306,7 +306,7 @@ export function createReceiver(deps: ReceiverDeps) {
   const tools: ReceiveStageDeps = {
     me,
     clock,
-    keyring,
+    directory: networkState.directory,
     verifiedIds,
     isWithinRate,
     verify: async (claim) => (await verifier.verify([claim]))[0] ?? false,

@@ -61,8 +61,8 @@ test("a message is dropped if its author's key changes during verification", asy
   const replacingKey: Crypto = {
     ...crypto,
     verify(claims) {
-      mock.runtime.keyring.forget("bob");
-      mock.runtime.keyring.pin("bob", bob.id, "the key of the real bob");
+      mock.runtime.directory.forget("bob");
+      mock.runtime.directory.pin("bob", bob.id, "the key of the real bob");
       return crypto.verify(claims);
     },
   };

@@ -115,13 +115,13 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const isReadOnly = (): boolean => settings.preferences.readOnly;
   const log = createLogger(ports.log, "runtime");
   const networkState = createNetworkState(deps, log);
-  const { keyring, neighbourStore, drops, tracer } = networkState;
+  const { directory, keyring, neighbourStore, drops, tracer } = networkState;
   const mesh = createMesh({
     transport: ports.mesh,
     peers: networkState.peers,
     neighbours: neighbourStore.all,
     me: { name: me.name, keyPair },
-    keyring,
+    directory,
     clock,
     crypto,
     log,
@@ -186,7 +186,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   /** The members that are exposed both to the services and to the caller of `createRuntime`. */
   const state = {
     me,
-    directory: networkState.directory,
+    directory,
     keyring,
     neighbourStore,
     trust: networkState.trust,

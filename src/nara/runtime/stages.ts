@@ -2,7 +2,7 @@
  * The standard stages of the emit and receive pipelines. Each behaviour lists the stages that its
  * messages pass (behaviour.ts), and may add stages of its own.
  *
- * Stages report the keys and ids in messages to the keyring, which decides (trust/key-claims.ts).
+ * Stages report the keys and ids in messages to the directory, which decides (trust/key-claims.ts).
  */
 
 import type { DropReason } from "../base/drops.ts";
@@ -140,7 +140,7 @@ export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
   const begin = (context: ReceiveContext): DropReason | undefined => {
     const { message, tools } = context;
     if (message.signature === "") return "unsigned";
-    const found = keyFor(message, tools.keyring);
+    const found = keyFor(message, tools.directory);
     if ("reason" in found) return found.reason;
     if (context.verification?.publicKey === found.publicKey) return undefined;
     const publicKey = decodePublicKey(found.publicKey);
@@ -165,7 +165,7 @@ export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
       if (verification === undefined || !(await verification.valid))
         return drop("invalid_signature");
       // Check again, because another key may have been pinned for the author during verification.
-      const found = keyFor(message, tools.keyring);
+      const found = keyFor(message, tools.directory);
       const hasSameKey = "publicKey" in found && found.publicKey === verification.publicKey;
       return hasSameKey ? proceed : drop("key_conflict");
     },
@@ -196,11 +196,11 @@ export const byName: KeyFinder = ({ from, fromId }, keyring) => {
  */
 export const pinsId: ReceiveStage = {
   name: "id",
-  run({ message: { from, fromId }, tools: { keyring, me } }) {
+  run({ message: { from, fromId }, tools: { directory, me } }) {
     if (fromId === me.id) return drop("id_conflict");
-    keyring.pin(from, fromId, keyring.keyOf(from) ?? "", "vote");
-    const id = keyring.idOf(from);
-    const isAllowed = id === undefined ? keyring.isProven(from) : id === fromId;
+    directory.pin(from, fromId, directory.keyOf(from) ?? "", "vote");
+    const id = directory.idOf(from);
+    const isAllowed = id === undefined ? directory.isProven(from) : id === fromId;
     return isAllowed ? proceed : drop("id_conflict");
   },
 };
@@ -238,7 +238,7 @@ export function stagesWithOwnKey<Payload>(claimsOf: (message: Message<Payload>) 
   const claimsOfAny = claimsOf as (message: Message) => AuthorClaims;
   const report = (method: "pin" | "checkPin", { message, tools }: ReceiveContext) => {
     const { name, id, publicKey, source } = claimsOfAny(message);
-    const error = tools.keyring[method](name, id, publicKey, source);
+    const error = tools.directory[method](name, id, publicKey, source);
     return error === undefined ? proceed : drop(error);
   };
   const key: ReceiveStage = {

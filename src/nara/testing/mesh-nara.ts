@@ -27,7 +27,7 @@ import { createMeshRouter } from "../mesh/router.ts";
 import { createZineContents } from "../sync/zine.ts";
 import { createEventVerifier } from "../trust/event-verifier.ts";
 import { createIngestion, type Ingestion } from "../trust/ingestion.ts";
-import { createKeyring, type WritableKeyring } from "../trust/keyring.ts";
+import { createKeyring } from "../trust/keyring.ts";
 import { mintSoul } from "./mint-soul.ts";
 
 export interface MeshIdentity {
@@ -55,7 +55,7 @@ export interface MeshNaraSettings {
 
 export interface MeshNara {
   readonly ledger: Ledger;
-  readonly keyring: WritableKeyring;
+  readonly keyring: ReturnType<typeof createKeyring>;
   readonly drops: readonly DropReason[];
   /** One `"name atS"` entry for each time that a request showed a peer to be online. */
   readonly heardFrom: readonly string[];
@@ -84,7 +84,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     verifier,
     ledger,
     me: me.name,
-    keyring,
+    directory: keyring,
     tierOf,
     personality,
     clock,
@@ -102,7 +102,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     clock,
     random: createSeededRandom("mesh"),
     crypto,
-    keyring,
+    directory: keyring,
     ledger,
     ingestion,
     workBudget: createWorkBudget({ clock, tierOf: () => "new" }),

@@ -229,7 +229,7 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
     stranger,
     peer(name) {
       const peer = stranger(name);
-      runtime.keyring.pin(peer.name, peer.id, peer.publicKey);
+      runtime.directory.pin(peer.name, peer.id, peer.publicKey);
       runtime.mesh.peers.setProven(peer.name, mockAddressOf(peer.name));
       return peer;
     },

@@ -11,7 +11,8 @@ import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/
 import { parseOnlineState } from "../identity/appearance.ts";
 import type { LifeSummary } from "../life/evidence.ts";
 import type { Lives } from "../life/lives.ts";
-import type { IdOwner, Keyring, WritableKeyring } from "./keyring.ts";
+import type { Directory } from "./directory.ts";
+import type { IdOwner, Keyring } from "./keyring.ts";
 import type { Trust } from "./trust.ts";
 
 export interface Acquaintance extends IdOwner {
@@ -51,8 +52,8 @@ export const listAcquaintances = (
     }));
 
 /** Reports an entry as the server's word. Returns whether its key now holds the name. */
-export const pinAcquaintance = (keyring: WritableKeyring, entry: Acquaintance): boolean =>
-  keyring.pin(entry.name, entry.id, entry.publicKey, "server") === undefined;
+export const pinAcquaintance = (directory: Pick<Directory, "pin">, entry: Acquaintance): boolean =>
+  directory.pin(entry.name, entry.id, entry.publicKey, "server") === undefined;
 
 /** The JSON codec of an entry. Times are Unix milliseconds. */
 export const acquaintanceType = convertedType(

@@ -23,7 +23,8 @@
 import { BoundedMap } from "../base/bounded-map.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, KnownAppearance } from "../base/ports.ts";
-import { type IdOwner, maxPins, type WritableKeyring } from "./keyring.ts";
+import type { ClaimError, KeySource } from "./key-claims.ts";
+import { type createKeyring, type IdOwner, type Keyring, maxPins } from "./keyring.ts";
 
 const sourcesByRank = ["status", "server", "card", "cache"] as const;
 export type AppearanceSource = (typeof sourcesByRank)[number];
@@ -38,7 +39,24 @@ export interface AppearanceChange {
 }
 
 /** The keys and appearances of the known naras. */
-export interface Directory extends WritableKeyring {
+export interface Directory extends Keyring {
+  /**
+   * Reports that a source has given a name this key and id, and pins what follows from that. Returns
+   * an error if the claim is rejected. The caller must have verified the source's signature.
+   *
+   * @param id ignored if it is empty or too long
+   * @param source default: `howdy`, a message that signs all three
+   */
+  pin(
+    name: string,
+    id: string | undefined,
+    publicKey: string,
+    source?: KeySource,
+  ): ClaimError | undefined;
+  /** A dry run of `pin`: returns the same result without changing or recording anything. */
+  checkPin: Directory["pin"];
+  /** Removes a nara's key and id. This nara's own are never removed. */
+  forget(name: string): void;
   /**
    * Records what a source says about a nara's appearance. The fields that the offer omits stay as
    * the same source has stated them before.
@@ -67,16 +85,17 @@ const unknownAppearance = {
 };
 
 /** Adds the appearances to a keyring. */
-export function createDirectory(keyring: WritableKeyring, log?: ErrorLog): Directory {
+export function createDirectory(
+  keyring: ReturnType<typeof createKeyring>,
+  log?: ErrorLog,
+): Directory {
   /** Has room for all pinned names, and for as many whose key is yet to be pinned. */
   const offersByName = new BoundedMap<string, Offers>(2 * maxPins);
   const changes = createListeners<AppearanceChange>(log);
 
   const appearanceOf: Directory["appearanceOf"] = (name) => {
     const found = mergeOffers(offersByName.get(name) ?? {}, keyring.keyOf(name));
-    if (found === undefined) return undefined;
-    const isForeignId = (keyring.nameOfId(found.id) ?? name) !== name;
-    return { ...found, id: keyring.idOf(name) ?? (isForeignId ? "" : found.id) };
+    return found && { ...found, id: idToShow(keyring, name, found.id) };
   };
 
   const notifyIfChanged = (
@@ -111,6 +130,10 @@ export function createDirectory(keyring: WritableKeyring, log?: ErrorLog): Direc
     onAppearanceChange: changes.add,
   });
 }
+
+/** Returns the id to show for a nara that is said to have `statedId`, or "" (invariant 4). */
+export const idToShow = (keyring: Keyring, name: string, statedId: string): string =>
+  keyring.idOf(name) ?? ((keyring.nameOfId(statedId) ?? name) === name ? statedId : "");
 
 /** Combines the offers for one key (invariants 1 and 3). */
 function mergeOffers(offers: Offers, publicKey: string | undefined) {

@@ -11,11 +11,11 @@ import type { Keyring } from "./keyring.ts";
 
 interface FloodGuardDeps {
   readonly ledger: Ledger;
-  readonly keyring: Pick<Keyring, "keyOf">;
+  readonly directory: Pick<Keyring, "keyOf">;
   readonly tierOf: TierOf;
 }
 
-export function createFloodGuard({ ledger, keyring, tierOf }: FloodGuardDeps) {
+export function createFloodGuard({ ledger, directory, tierOf }: FloodGuardDeps) {
   const limiter = createSubjectLimiter(observationLimits);
   const checkpointLimiter = createSubjectLimiter(observationLimits);
   const isTrusted = (name: string): boolean => isTrustedTier(tierOf(name));
@@ -27,7 +27,7 @@ export function createFloodGuard({ ledger, keyring, tierOf }: FloodGuardDeps) {
    */
   const mayBeSybil = ({ event }: AcceptedEvent, source: EventOrigin): boolean => {
     if (event.kind === "checkpoint") return false;
-    if (mentionsOf(event).every((name) => keyring.keyOf(name) !== undefined)) return false;
+    if (mentionsOf(event).every((name) => directory.keyOf(name) !== undefined)) return false;
     const sender = "from" in source ? source.from : event.emitter;
     return ![sender, event.emitter].some(isTrusted);
   };

@@ -47,7 +47,7 @@ function createTestIngestion(eventMs: number, behaviour: "taken" | DropReason = 
     ledger,
     me: "alice",
     tierOf: () => "new",
-    keyring: createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0),
+    directory: createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0),
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop: () => {},
     clock: {
@@ -179,6 +179,7 @@ test("an event is dropped if its author's key changes during verification", asyn
   const shared = { me: "alice", keyring, tierOf: () => "new" as const };
   const ingestion = createIngestion({
     ...shared,
+    directory: keyring,
     verifier: createEventVerifier({ ...shared, clock: createVirtualClock(), crypto }),
     ledger: createLedger({ capacity: 10 }),
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
@@ -195,7 +196,7 @@ test("a recent event is still known as second-hand after a long history has arri
   const recent = event(20_000);
   const ingestion = createIngestion({
     me: "alice",
-    keyring: createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0),
+    directory: createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0),
     tierOf: () => "trusted",
     verifier: {
       verify: async (events) =>

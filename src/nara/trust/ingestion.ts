@@ -146,7 +146,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
   const {
     verifier,
     ledger,
-    keyring,
+    directory,
     personality,
     ignoredEvents,
     clock,
@@ -186,11 +186,11 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
   /** Reports what the verification has proved. Returns an error if the author has another key. */
   const reportKeys = ({ event, signedWith, claimedId, votes = [] }: ProvenEvent) => {
     for (const { voterId, voter } of votes)
-      keyring.pin(voter.name, voterId, voter.publicKey, "vote");
+      directory.pin(voter.name, voterId, voter.publicKey, "vote");
     // Only a checkpoint has votes instead of a signature.
     if (signedWith === undefined) return undefined;
     const source = carriedKeyOf(event) === undefined ? "signature" : "event";
-    return keyring.pin(event.emitter, claimedId, signedWith, source);
+    return directory.pin(event.emitter, claimedId, signedWith, source);
   };
 
   const store = (event: CheckedEvent, source: EventOrigin, options: AddOptions) => {
@@ -226,7 +226,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     if (isAboutErased(verified.event)) return "unknown_subject";
     // The ledger records a voucher only by name, so make sure that the name still belongs to the
     // key that signed the list.
-    if (verified.proof === "vouched" && list?.senderKey !== keyring.keyOf(verified.voucher))
+    if (verified.proof === "vouched" && list?.senderKey !== directory.keyOf(verified.voucher))
       return "key_conflict";
     return (
       (verified.proof === "proven" ? reportKeys(verified) : undefined) ??
@@ -314,7 +314,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       const lacksKey =
         event.kind !== "checkpoint" &&
         carriedKeyOf(event) === undefined &&
-        keyring.keyOf(event.emitter) === undefined;
+        directory.keyOf(event.emitter) === undefined;
       const pending = lacksKey ? undefined : verifier.verify([event], source);
       return async (): Promise<DropError | undefined> => {
         const [verified = { reason: "invalid" }] = await (pending ??

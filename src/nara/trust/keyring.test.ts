@@ -182,7 +182,7 @@ function beginVerification(signer = bob) {
   keyring.pin("bob", undefined, bob.publicKey, "newspaper");
   const signature = signList("bob", [], signer.keyPair);
   const isSigned = verifyListAndConfirmName(
-    { keyring, crypto: createNobleCrypto() },
+    { directory: keyring, crypto: createNobleCrypto() },
     "bob",
     (publicKey) => listClaim("bob", [], signature, publicKey),
   );

@@ -7,8 +7,8 @@ import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
 import { createTieredStore, isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
+import type { Directory } from "./directory.ts";
 import {
-  type ClaimError,
   decideClaim,
   type KeyClaim,
   type KeyRecord,
@@ -27,7 +27,7 @@ export interface IdOwner {
   readonly publicKey: string;
 }
 
-/** Read access to the public key and the id of each known nara. */
+/** The read-only face of the directory: the public key and the id of each known nara. */
 export interface Keyring {
   /**
    * Returns the base64 public key that is pinned for a name; undefined if the name is unknown.
@@ -66,27 +66,6 @@ export interface Keyring {
   conflictsOf(name: string): number;
   names(): string[];
   readonly size: number;
-}
-
-/** A keyring that accepts claims. */
-export interface WritableKeyring extends Keyring {
-  /**
-   * Reports that a source has given a name this key and id, and pins what follows from that. Returns
-   * an error if the claim is rejected. The caller must have verified the source's signature.
-   *
-   * @param id ignored if it is empty or too long
-   * @param source default: `howdy`, a message that signs all three
-   */
-  pin(
-    name: string,
-    id: string | undefined,
-    publicKey: string,
-    source?: KeySource,
-  ): ClaimError | undefined;
-  /** A dry run of `pin`: returns the same result without changing or recording anything. */
-  checkPin: WritableKeyring["pin"];
-  /** Removes a nara's key and id. This nara's own are never removed. */
-  forget(name: string): void;
 }
 
 /**
@@ -129,7 +108,7 @@ interface KeyringOptions {
 }
 
 /**
- * Creates a keyring.
+ * Creates the keys of a directory.
  *
  * @param self the name, id and key of this nara, which are always pinned
  * @param nowMs returns monotonic milliseconds
@@ -138,7 +117,7 @@ export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
   { tierOf = () => "new", erasures, storedKeyOf, log }: KeyringOptions = {},
-): WritableKeyring {
+): Keyring & Pick<Directory, "pin" | "checkPin" | "forget"> {
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
   const pinListeners = createListeners<IdOwner & { source: KeySource }>(log);
@@ -281,16 +260,16 @@ export function createKeyring(
  */
 export async function verifyListAndConfirmName(
   {
-    keyring,
+    directory,
     crypto,
-  }: { keyring: Pick<WritableKeyring, "keyOf" | "pin">; crypto: Pick<Crypto, "verify"> },
+  }: { directory: Pick<Directory, "keyOf" | "pin">; crypto: Pick<Crypto, "verify"> },
   name: string,
   claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
 ): Promise<boolean> {
-  const key = keyring.keyOf(name);
+  const key = directory.keyOf(name);
   if (key === undefined) return false;
   const publicKey = decodeBase64(key);
   const claim = publicKey && claimOf(publicKey);
   const isValid = claim !== undefined && (await crypto.verify([claim]))[0] === true;
-  return isValid && keyring.pin(name, undefined, key, "signature") === undefined;
+  return isValid && directory.pin(name, undefined, key, "signature") === undefined;
 }

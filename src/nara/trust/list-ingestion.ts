@@ -7,8 +7,8 @@ import type { DropReason } from "../base/drops.ts";
 import { maxBatchEvents, zineSpanNs } from "../base/limits.ts";
 import type { Clock } from "../base/ports.ts";
 import { embedsKey, isSigned, kindOf, type SyncEvent } from "../events/sync-event.ts";
+import type { Directory } from "./directory.ts";
 import type { EventOrigin, EventVerifier, VerificationResult } from "./event-verifier.ts";
-import type { WritableKeyring } from "./keyring.ts";
 
 export interface IngestionResult {
   readonly added: number;
@@ -28,7 +28,7 @@ export interface SignedList {
 
 export interface ListDeps {
   readonly verifier: EventVerifier;
-  readonly keyring: Pick<WritableKeyring, "keyOf" | "pin">;
+  readonly directory: Pick<Directory, "keyOf" | "pin">;
   /** Used to yield to the event loop during a long list. If omitted, ingestion does not yield. */
   readonly clock?: Pick<Clock, "nowNs" | "yieldToEventLoop">;
   /** Called for each dropped event of a list. */
@@ -57,15 +57,15 @@ const sliceLength = 256;
 const addedAtOnce = 32;
 
 export function createListIngestion(deps: ListIngestionDeps) {
-  const { verifier, keyring, clock, countDrop, unwantedReason, addToLedger } = deps;
+  const { verifier, directory, clock, countDrop, unwantedReason, addToLedger } = deps;
   /**
    * Records the nara id that a duplicate hey_there or chau claims for its author. The stored copy
    * may lack the id, which is needed to verify the author's checkpoint votes.
    */
   const noteClaimedId = (event: SyncEvent): void => {
     const id = kindOf(event).claimedId?.(event.payload);
-    const publicKey = id && keyring.keyOf(event.emitter);
-    if (publicKey) keyring.pin(event.emitter, id, publicKey, "duplicate");
+    const publicKey = id && directory.keyOf(event.emitter);
+    if (publicKey) directory.pin(event.emitter, id, publicKey, "duplicate");
   };
 
   return async (
@@ -77,7 +77,7 @@ export function createListIngestion(deps: ListIngestionDeps) {
     const zineStartNs = (clock?.nowNs() ?? 0n) - zineSpanNs;
     const list =
       "from" in source
-        ? { from: source.from, senderKey: keyring.keyOf(source.from), zineStartNs }
+        ? { from: source.from, senderKey: directory.keyOf(source.from), zineStartNs }
         : undefined;
     let added = 0;
     const disputed: SyncEvent[] = [];

@@ -64,11 +64,12 @@ export function withStoredTimes(
 
 /** Gives a running resident the stored times of a life, unless the name has a new owner. */
 export function reinstateLife(
-  { keyring, lives }: Pick<Runtime, "keyring" | "lives">,
+  { directory, lives }: Pick<Runtime, "directory" | "lives">,
   stored: Acquaintance,
 ): void {
   const { name, publicKey, life } = stored;
-  if ((keyring.keyOf(name) ?? publicKey) !== publicKey || !pinAcquaintance(keyring, stored)) return;
+  if ((directory.keyOf(name) ?? publicKey) !== publicKey || !pinAcquaintance(directory, stored))
+    return;
   const current = lives.summaryOf(name);
   if (current.startMs !== life.startMs || current.lastSeenMs < life.lastSeenMs)
     lives.restore(name, unclampLife(lives.has(name) ? current : life, life));

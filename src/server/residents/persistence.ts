@@ -411,9 +411,9 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
 
   return {
     async restore(resident: SavedResident): Promise<void> {
-      const { keyring, lives } = resident.runtime;
+      const { directory, lives } = resident.runtime;
       for (const entry of await summaries)
-        if (pinAcquaintance(keyring, entry))
+        if (pinAcquaintance(directory, entry))
           lives.restore(entry.name, entry.life, entry.stoppedByMs);
       await connectStorage(resident);
       prepared.push(resident);

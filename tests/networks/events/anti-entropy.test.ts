@@ -119,13 +119,13 @@ test.each(["proven", "provisional"])(
     const scene = await startScene([], ["ana", "bob"]);
     const [ana, bob] = scene.others as [Nara, Nara];
     const { author, greeting, teases } = scene.eventsOf("guest");
-    bob.runtime.keyring.pin(author.name, author.id, author.publicKey);
+    bob.runtime.directory.pin(author.name, author.id, author.publicKey);
     await scene.add(bob, teases);
     await scene.clock.pass({ minutes: 10 });
     expect(await scene.fetchesDuring(6)).toEqual([]);
     expect(heldBy(ana, teases)).toEqual([]);
     if (key === "proven") await scene.add(ana, [greeting]);
-    else ana.runtime.keyring.pin(author.name, author.id, author.publicKey, "newspaper");
+    else ana.runtime.directory.pin(author.name, author.id, author.publicKey, "newspaper");
     await scene.clock.pass({ minutes: 3 });
     expect(heldBy(ana, teases)).toEqual(teases);
   },
@@ -136,7 +136,7 @@ test.each([50, 300])("a late key still counts after %i names without any", async
   const [ana, bob] = scene.others as [Nara, Nara];
   const plantWithoutGreeting = async (name: string) => {
     const events = scene.eventsOf(name);
-    bob.runtime.keyring.pin(name, undefined, events.author.publicKey);
+    bob.runtime.directory.pin(name, undefined, events.author.publicKey);
     await scene.add(bob, events.teases);
     return events;
   };
@@ -154,7 +154,7 @@ test("a page of events that only one of two peers can verify does not block thei
   const scene = await startScene([], ["alice", "bob"]);
   const [alice, bob] = scene.others as [Nara, Nara];
   // A stranger gives them different keys for one name.
-  bob.runtime.keyring.pin("twin", undefined, testIdentityNamed("other twin", crypto).publicKey);
+  bob.runtime.directory.pin("twin", undefined, testIdentityNamed("other twin", crypto).publicKey);
   const disputed = await scene.plant(alice, "twin", maxChanges + 100);
   const later = await scene.plant(alice, "guest");
   await scene.clock.pass({ minutes: 10 });
@@ -162,7 +162,12 @@ test("a page of events that only one of two peers can verify does not block thei
   expect(await scene.fetchesDuring(12)).toEqual([]);
 
   // The server vouches for Alice's key.
-  bob.runtime.keyring.pin("twin", undefined, testIdentityNamed("twin", crypto).publicKey, "server");
+  bob.runtime.directory.pin(
+    "twin",
+    undefined,
+    testIdentityNamed("twin", crypto).publicKey,
+    "server",
+  );
   await scene.clock.pass({ minutes: 10 });
   expect(heldBy(bob, disputed)).toHaveLength(disputed.length);
 });

@@ -33,9 +33,9 @@ test("among equal peers, a phone with 24 visits and newcomers agree with its wit
   const [ana, bob, liar] = residents;
   const startS = nowS();
   await visit(network, 24, 6);
-  const { lives, keyring } = liar.nara.runtime;
+  const { lives, directory } = liar.nara.runtime;
   const lie = { ...lives.summaryOf("phone"), restarts: 99, uptimeMs: 9_000_000 };
-  keyring.pin("invented", undefined, "a2V5");
+  directory.pin("invented", undefined, "a2V5");
   for (const name of ["phone", "invented"]) lives.restore(name, lie);
   const uptimeS = ana.nara.runtime.lives.lifeOf("phone").totalUptimeS;
   expect(Math.abs(uptimeS - 24 * 60)).toBeLessThan(24 * 5);

@@ -278,7 +278,7 @@ test("a howdy with a non-canonical encoding of its author's key is dropped", asy
     ({ topic, text }) => topic.endsWith("howdy") && text.includes('"To":"eva"'),
   );
   const { From, Me } = JSON.parse(howdy?.text ?? "{}");
-  victim.runtime.keyring.forget(From);
+  victim.runtime.directory.forget(From);
   await deliver(heyThere?.topic ?? "", utf8(heyThere?.text ?? ""));
   for (const spelling of [`${Me.PublicKey}\\n`, Me.PublicKey.replace(/.=$/, "/=")]) {
     const respelled = howdy?.text.replace(JSON.stringify(Me.PublicKey), `"${spelling}"`) ?? "";

@@ -36,7 +36,7 @@ const oldPings = (network: AppNetwork, count: number, from = 0): readonly SyncEv
   });
 
 const addEvents = async (nara: AppNara, events: readonly SyncEvent[]): Promise<void> => {
-  nara.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  nara.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await nara.runtime.ingestion.ingest(events, { path: "import", from: nara.name });
 };
 
@@ -71,7 +71,7 @@ test("a nara that starts later fetches the events that it missed", async () => {
   await addEvents(alice, oldPings(network, 300));
   await addEvents(bob, oldPings(network, 300, 300));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
-  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  carol.runtime.directory.pin("witness", witness.id, witness.publicKey);
   const progress: RecoveryView[] = [];
   carol.watch(({ mesh }) => {
     if (mesh?.recoveryProgress) progress.push(mesh.recoveryProgress);
@@ -105,7 +105,7 @@ test("a nara fetches the whole history, even if all samples contain the same eve
   await network.clock.pass({ minutes: 3 });
   for (const nara of [alice, bob]) await addEvents(nara, oldRestarts(network, 3500));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
-  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  carol.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 2 });
   expect(countWitnessEvents(carol)).toBe(3500);
   expect(carol.view().mesh.recoveryProgress).toBeNull();
@@ -166,7 +166,7 @@ test("if the relay fails during a recovery, the received events are retained and
   await network.clock.pass({ minutes: 3 });
   await addEvents(alice, oldPings(network, 2500));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
-  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  carol.runtime.directory.pin("witness", witness.id, witness.publicKey);
   for (let step = 0; step < 300 && countWitnessEvents(carol) === 0; step++)
     await network.clock.pass({ ms: 100 });
   await network.clock.pass({ ms: 500 });
@@ -195,7 +195,7 @@ test("an unresponsive neighbour does not prevent a nara from querying the other 
   await network.clock.pass({ minutes: 3 });
   await addEvents(bob, oldPings(network, 50));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
-  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  carol.runtime.directory.pin("witness", witness.id, witness.publicKey);
   network.mesh.cut("100.64.0.1");
   await network.clock.pass({ minutes: 8 });
   expect(countWitnessEvents(carol)).toBe(50);
@@ -222,7 +222,7 @@ test("a nara without neighbours waits, and queries the first neighbour that join
   expect(carol.view().mesh).toMatchObject({ recoveryProgress: null, lastRecovery: null });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   await addEvents(alice, oldPings(network, 20));
-  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  carol.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 2 });
   expect(countWitnessEvents(carol)).toBe(20);
 });
@@ -236,7 +236,7 @@ test("only a nara with a larger memory profile periodically fetches recent event
   const goIp = "100.64.0.9";
   const go = startGoNara(network, { name: "gopher", meshIp: goIp, tailnet: new Map(), seed: "" });
   for (const { runtime } of [alice, bob, carol])
-    runtime.keyring.pin("witness", witness.id, witness.publicKey);
+    runtime.directory.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 10 });
   for (const round of [1, 2, 3]) {
     const payload = { observer: "witness", target: `t${round}`, rtt: 20 };
@@ -258,9 +258,9 @@ test("a missed observation is fetched later, even if many newer events exist", a
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
   const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
   // Pin the witness early, so that bob trusts it. He would not forward an untrusted observation.
-  bob.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  bob.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 10 });
-  alice.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  alice.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await addEvents(bob, [...oldPings(network, 300), ...oldRestarts(network, 301).slice(-1)]);
   expect(countWitnessEvents(alice)).toBe(0);
   await network.clock.pass({ minutes: 40 });
@@ -280,7 +280,7 @@ test("the key of an unknown sender is resolved through neighbours, so that its r
   while (network.published("nara/plaza/hey_there", "dave").length === 0)
     await network.clock.pass({ ms: 100 });
   expect(alice.runtime.keyring.keyOf("dave")).toBeUndefined();
-  dave.runtime.keyring.pin("alice", alice.runtime.me.id, alice.runtime.me.publicKey);
+  dave.runtime.directory.pin("alice", alice.runtime.me.id, alice.runtime.me.publicKey);
   dave.runtime.mesh.peers.setProven("alice", "100.64.0.1");
   const pending = dave.runtime.mesh.client.fetchEvents("alice", { mode: "recent", limit: 1 });
   await network.clock.settle();
@@ -373,7 +373,7 @@ async function villageWithTease(): Promise<AppNetwork> {
 test("a returning nara waits for its first neighbours, and then requests its teases from all of them", async () => {
   const network = await villageWithTease();
   const tab = network.join("tab", { meshIp: "100.64.0.9" });
-  tab.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  tab.runtime.directory.pin("witness", witness.id, witness.publicKey);
   tab.runtime.apiOf(ownCloutService).follow(undefined);
   await network.clock.pass({ seconds: 10 });
   expect(tab.view().activities).toContainEqual(
@@ -407,7 +407,7 @@ test("a nara that starts together with a crowd fetches history from a neighbour 
   await network.clock.pass({ minutes: 3 });
   await addEvents(alice, oldPings(network, 300));
   const carol = network.join("carol", { meshIp: "100.64.0.2", memory });
-  carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  carol.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ seconds: 18 });
   for (let index = 0; index < 12; index++)
     network.join(`late-${index}`, { meshIp: `100.64.1.${index + 1}`, memory });

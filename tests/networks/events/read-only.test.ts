@@ -39,7 +39,7 @@ const requestsBy = ({ mesh }: AppNetwork, name: keyof typeof addressOf, path = "
  */
 function introduceAna(observer: AppNara, ana: AppNara): void {
   observer.runtime.mesh.peers.setProven("ana", addressOf.ana);
-  observer.runtime.keyring.pin("ana", ana.runtime.me.id, ana.runtime.me.publicKey);
+  observer.runtime.directory.pin("ana", ana.runtime.me.id, ana.runtime.me.publicKey);
 }
 
 const afterAnHour = await (async () => {

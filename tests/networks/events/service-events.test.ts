@@ -404,7 +404,7 @@ test("nobody takes the name of an author whose key is forgotten, unless the serv
   const { ana, clock } = await startPeers();
   const nowNs = clock.nowNs();
   await dropsOf(ana, [craft("erin", "erin", nowNs - 1n)]);
-  ana.runtime.keyring.forget("erin");
+  ana.runtime.directory.forget("erin");
   const impostor = { ...testIdentityNamed("mallory", crypto), name: "erin", meshIp: "" };
   const greeting = newSyncEvent("hey-there", nowNs, heyTherePayload(impostor));
   const forged = [
@@ -413,7 +413,7 @@ test("nobody takes the name of an author whose key is forgotten, unless the serv
   ];
   expect(await dropsOf(ana, forged)).toEqual({ key_conflict: 2 });
   expect(messagesAt(ana)).toEqual(["by erin"]);
-  ana.runtime.keyring.pin(impostor.name, undefined, impostor.publicKey, "server");
+  ana.runtime.directory.pin(impostor.name, undefined, impostor.publicKey, "server");
   expect(messagesAt(ana)).toEqual([]);
 });
 
@@ -464,7 +464,7 @@ test.each(["pinned", "forgotten"])(
     ]);
     await clock.pass({ minutes: 2 });
     expect(messagesAt(ana)).toEqual(["by mallory"]);
-    if (state === "forgotten") ana.runtime.keyring.forget("nina");
+    if (state === "forgotten") ana.runtime.directory.forget("nina");
     owners.set("nina", join("nina", { meshIp: "100.64.0.3" }).runtime.me.publicKey);
     await clock.pass({ minutes: 3 });
     expect([ana.neighbour("nina")?.life.online, messagesAt(ana)]).toEqual(["ONLINE", []]);
@@ -492,7 +492,7 @@ test("the server keeps an author's name reserved, but reserves none because of a
   for (const owner of [erin, testIdentityNamed("gina", crypto)]) await names.claim(owner, "server");
   const entries = ["erin", "fred"].map((name) => craft(name, name, clock.nowNs()));
   await Promise.all([resident.restoreEvents(entries), clock.pass({ seconds: 1 })]);
-  for (const name of ["erin", "fred"]) resident.runtime.keyring.forget(name);
+  for (const name of ["erin", "fred"]) resident.runtime.directory.forget(name);
   claimNeighbourNames({ clock, names, broker: "built-in" }).add(resident);
   for (let round = 0; round < 2; round++) {
     await clock.sleep({ hours: 5 * 24 });
@@ -524,7 +524,7 @@ test("an erasure deletes an entry, even if only the key of a forgotten author is
   const { ana, clock } = await startPeers({ erasures: { has, onChange: changes.add } });
   const entries = ["erin", "fred"].map((name) => craft(name, name, clock.nowNs()));
   await dropsOf(ana, entries);
-  ana.runtime.keyring.forget("erin");
+  ana.runtime.directory.forget("erin");
   erasedKeys.add(testIdentityNamed("erin", crypto).publicKey);
   changes.notify();
   await dropsOf(ana, entries);

@@ -146,7 +146,7 @@ test("a newcomer that has not met the author yet carries the postcard once it ha
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
   // A relay supplies the key of an unknown caller.
   const { id, publicKey } = alice.runtime.me;
-  bob.runtime.keyring.pin("alice", id, publicKey);
+  bob.runtime.directory.pin("alice", id, publicKey);
   while (published("nara/plaza/hey_there", "bob").length === 0) await clock.pass({ ms: 1 });
   await clock.pass({ ms: 1 });
   expect((await sendPostcard(network, alice, "hello")).ok).toBe(true);
@@ -163,7 +163,7 @@ test("a postcard comes home even if it overtakes its author's hey_there", async 
       const bootstrapPeers = [{ name: "bob", publicKey: bob.runtime.me.publicKey }];
       const alice = network.join("alice", { meshIp: "100.64.0.1", bootstrapPeers });
       // A relay supplies the key of an unknown caller.
-      bob.runtime.keyring.pin("alice", alice.runtime.me.id, alice.runtime.me.publicKey);
+      bob.runtime.directory.pin("alice", alice.runtime.me.id, alice.runtime.me.publicKey);
       while (onlineStates(alice).bob !== "ONLINE") await network.clock.pass({ ms: 10 });
       await network.clock.pass({ ms: waitMs });
       expect(await sendPostcard(network, alice, "hello")).toMatchObject({ ok: true });

@@ -200,7 +200,7 @@ test("a nara cannot impersonate another player by claiming its id in a howdy", a
     status: { ...zeroStatus, id: setup.bob.id, extensions: [challenge.kind] as readonly string[] },
   };
   setup.mock.runtime.neighbourStore.set("carol", carol as Neighbour);
-  setup.mock.runtime.keyring.pin("carol", undefined, setup.mock.stranger("carol").publicKey);
+  setup.mock.runtime.directory.pin("carol", undefined, setup.mock.stranger("carol").publicKey);
   setup.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));
   const playing = setup.game.play("carol", "rock");
   await respondAsBob(setup, "paper");

@@ -122,7 +122,7 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
  * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function dmEndpoint(deps: EndpointDeps): Endpoint {
-  const { me, keyring, ingestion, tracer } = deps;
+  const { me, directory, ingestion, tracer } = deps;
 
   return {
     path: "/dm",
@@ -140,7 +140,7 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
         drop("unsigned");
         return textResponse(400, "Unsigned event rejected");
       }
-      if (keyring.keyOf(emitter) === undefined)
+      if (directory.keyOf(emitter) === undefined)
         return forbidden(drop, "unknown_sender", "Unknown emitter");
       const event = fromWire(wire.value);
       if (!event.ok) return forbidden(drop, event.error, "Invalid signature");

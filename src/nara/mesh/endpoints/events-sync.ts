@@ -40,7 +40,7 @@ const maxPrintedUnits = 3 * 1024 * 1024;
  */
 export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
   const { me, keyPair, clock, random, ledger, sharing } = deps;
-  const printEvent = createEventPrinter(maxPrintedUnits, deps.keyring.idOf, sharing);
+  const printEvent = createEventPrinter(maxPrintedUnits, deps.directory.idOf, sharing);
   const cache = createResponseCache(clock, ledger);
 
   const eventsForGo = (request: SyncRequest): Iterable<SyncEvent> => {

@@ -82,7 +82,12 @@ export const redirectHeader = "x-nara-redirect-to";
  * nara is unknown, the response redirects to an online neighbour that is not listed in `asked`
  * (mesh-runtime-checkpoints.md §1 "Client, discovery, resolution").
  */
-export function peerQueryEndpoint({ me, keyring, neighbour, neighbours }: EndpointDeps): Endpoint {
+export function peerQueryEndpoint({
+  me,
+  directory,
+  neighbour,
+  neighbours,
+}: EndpointDeps): Endpoint {
   const redirect = (asked: ReadonlySet<string>): MeshResponse => {
     for (const { name, isOnline } of neighbours()) {
       if (isOnline && name !== me.name && !asked.has(name)) {
@@ -102,7 +107,7 @@ export function peerQueryEndpoint({ me, keyring, neighbour, neighbours }: Endpoi
       if (method !== "GET") return methodNotAllowed();
       const target = queryValue(rawQuery, "target");
       if (target === "") return textResponse(400, "target parameter required");
-      const key = keyring.keyOf(target);
+      const key = directory.keyOf(target);
       const known = neighbour(target);
       if (key !== undefined && known !== undefined) {
         return goJsonResponse(

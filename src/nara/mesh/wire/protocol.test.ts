@@ -37,7 +37,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
       },
     },
     me: alice,
-    keyring: nara.keyring,
+    directory: nara.keyring,
     clock,
     crypto: createNobleCrypto(),
     peers,

@@ -221,7 +221,7 @@ const nameMatchesId: ReceiveStage = {
   name: "named",
   run({ message, tools }) {
     const { from, fromId } = message;
-    const reason = checkNameAndId(from, fromId, tools.keyring);
+    const reason = checkNameAndId(from, fromId, tools.directory);
     if (reason === undefined) return proceed;
     return reason === "unknown_sender" ? drop(reason, fromId) : drop(reason);
   },

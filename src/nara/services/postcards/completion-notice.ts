@@ -115,7 +115,7 @@ const completedByOriginator: ReceiveStage = {
   name: "welcomed",
   async run(context) {
     const notice = noticeIn(context);
-    if (context.tools.keyring.keyOf(notice.originator) === undefined) return proceed;
+    if (context.tools.directory.keyOf(notice.originator) === undefined) return proceed;
     if (lastHopOf(notice)?.nara !== notice.originator) return drop("not_its_author");
     return signedByOriginator.run(context);
   },

@@ -34,6 +34,7 @@ import {
 } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/behaviour.ts";
 import type { EventArrival, ServiceContext } from "../../runtime/service.ts";
+import { idToShow } from "../../trust/directory.ts";
 import type { Announcer } from "./announcer.ts";
 import { type Howdy, howdy } from "./howdy.ts";
 import type { HowdyResponder } from "./howdy-responder.ts";
@@ -67,10 +68,7 @@ export function handleMessages(
 
   const latestHeyThere = (name: string) => oldestFirst(ledger.targeting("hey-there", name)).at(-1);
 
-  /**
-   * Updates a neighbour's Status from one of its own messages. Prefers the pinned id, and discards
-   * one that belongs to another nara.
-   */
+  /** Updates a neighbour's Status from one of its own messages. */
   const updateStatus = (
     name: string,
     plazaAddress: string | undefined,
@@ -78,9 +76,8 @@ export function handleMessages(
   ): void =>
     neighbourhood.updateAsSeen(name, (known) => {
       const status = statusOf(known);
-      const isForeignId = (keyring.nameOfId(status.id) ?? name) !== name;
       return {
-        status: { ...status, id: keyring.idOf(name) ?? (isForeignId ? "" : status.id) },
+        status: { ...status, id: idToShow(keyring, name, status.id) },
         ...(plazaAddress !== undefined && { plazaAddress }),
       };
     });

@@ -117,6 +117,6 @@ test("a newspaper with empty fields clears what a howdy has claimed", async () =
 test("a pinned id replaces the id from a howdy", async () => {
   const { bob, announce, howdy } = await startBob();
   const alice = await howdy({ id: "EVIL" });
-  bob.runtime.keyring.pin("alice", "ID", alice?.status.publicKey ?? "");
+  bob.runtime.directory.pin("alice", "ID", alice?.status.publicKey ?? "");
   expect((await announce("hey-there", { ID: "ID" }))?.status.id).toBe("ID");
 });
