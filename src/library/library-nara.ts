@@ -23,6 +23,7 @@ import { friendsService } from "../app/services/friends/friends.ts";
 import { gateService } from "../app/services/gate.ts";
 import { naraCacheService } from "../app/services/nara-cache.ts";
 import { oneDeviceService } from "../app/services/one-device.ts";
+import { removalsService } from "../app/services/removals.ts";
 import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
 import { preferencesService } from "../app/services/user-data/preferences.ts";
@@ -380,6 +381,7 @@ export function createLibraryNara<Custom extends Service>(
   const events = runtime.apiOf(eventsService);
   const userData = runtime.apiOf(userDataService);
   const sync = runtime.apiOf(deviceSyncService);
+  const removals = runtime.apiOf(removalsService);
   const history = runtime.apiOf(historyService);
   let starting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
@@ -401,7 +403,12 @@ export function createLibraryNara<Custom extends Service>(
         const plaza = runtime.plaza();
         const failure = transport.findFailure?.(plaza);
         if (failure !== undefined) fail(failure);
-        else if (plaza.state === "open") void sync.ensurePulled().then(() => resolve());
+        // A listener cannot take back a letter, so the server's blocks must be known first.
+        else if (plaza.state === "open")
+          void sync
+            .ensurePulled()
+            .then(removals.flush)
+            .then(() => resolve());
       };
       const open = async (): Promise<void> => {
         const failure = transport.prepare && (await transport.prepare());

@@ -93,7 +93,7 @@ export function projection<
     events: filter.kind ? [filter.kind] : [],
     setup(nara) {
       const { clock, ledger, viewChanged } = nara;
-      const { matches, find, read: readEvent } = selectEvents(nara, filter);
+      const { matches, find, openReader } = selectEvents(nara, filter);
       /** The state, the events that have been added since, and the latest of all events. */
       let cache: { state: State; pending: SyncEvent[]; latest: SyncEvent | undefined } | undefined;
       /** The state after all events up to and including `untilNs`, and the latest of them. */
@@ -122,13 +122,15 @@ export function projection<
         viewChanged();
       });
 
-      const applyAll = (start: State, events: readonly SyncEvent[]): State =>
-        events.reduce((before, event) => {
+      const applyAll = (start: State, events: readonly SyncEvent[]): State => {
+        const readEvent = openReader();
+        return events.reduce((before, event) => {
           const admitted = readEvent(event);
           const state = admitted === undefined ? before : apply(before, admitted);
           if (state === undefined) throw new TypeError('"apply" must return the new state');
           return state;
         }, start);
+      };
 
       /** Advances the snapshot, and returns a cache in which all later events are pending. */
       const rewind = () => {

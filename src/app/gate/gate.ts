@@ -35,6 +35,8 @@ export interface Gate {
   admit<Value extends object>(data: Value & Admissible<Value>): Value;
   /** Like `admit`, for one item of a list. Returns undefined if the item is omitted. */
   admitItem<Value extends object>(item: Value & Admissible<Value>): Value | undefined;
+  /** Returns a faster `admitItem` for many items in a row. It notices no later change. */
+  openBatch(): Gate["admitItem"];
   /**
    * Like `admit`, for one part of a view or the result of one command.
    *
@@ -52,14 +54,20 @@ export interface GateDeps {
 }
 
 export function createGate({ policy, tiesOf }: GateDeps): Gate {
-  const run = (data: object): Admitted => {
+  const open = (): ((data: object) => Admitted) => {
     const judge = createJudge(policy(), tiesOf);
-    return admitRecord(data as Data, judge, judge.of({ isOwn: true }));
+    const own = judge.of({ isOwn: true });
+    return (data) => admitRecord(data as Data, judge, own);
+  };
+  const openBatch = (): Gate["admitItem"] => {
+    const run = open();
+    return <Value>(item: object) => unlessOmitted(run(item)) as Value | undefined;
   };
   return {
-    admit: <Value>(data: object) => run(data).value as Value,
-    admitItem: <Value>(item: object) => unlessOmitted(run(item)) as Value | undefined,
-    admitMember: (name, value) => run({ [name]: value }).value[name],
+    admit: <Value>(data: object) => open()(data).value as Value,
+    admitItem: (item) => openBatch()(item),
+    openBatch,
+    admitMember: (name, value) => open()({ [name]: value }).value[name],
   };
 }
 

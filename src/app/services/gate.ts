@@ -39,7 +39,7 @@ export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): 
       };
 
       const gate = createGate({ policy: strangerPolicy.current, tiesOf });
-      eventGate.admit = gate.admitItem;
+      eventGate.openBatch = gate.openBatch;
       social.setTargetValidator(validateRecipient);
 
       cache.onRemoval(() => changes.notify());

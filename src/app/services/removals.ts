@@ -134,6 +134,8 @@ export const removalsService = builtInService({
     let subscriptions: readonly (() => void)[] = [];
     return {
       recheck,
+      /** Asks about the naras that are due, and resolves when that attempt has ended. */
+      flush: task.run,
       /**
        * Adds the naras that a service holds something of. Call it in `setup`.
        *

@@ -116,14 +116,17 @@ export interface FilteredLedger<Selected> {
   matches(event: SyncEvent): boolean;
   /** Returns the matching events, oldest first. */
   find(): SyncEvent[];
-  /** Describes a matching event that is in the ledger. Returns undefined if the gate omits it. */
-  read(event: SyncEvent): Selected | undefined;
+  /**
+   * Returns a function that describes matching events of the ledger, or returns undefined if the gate
+   * omits one. It serves one synchronous pass.
+   */
+  openReader(): (event: SyncEvent) => Selected | undefined;
 }
 
-/** Decides what a program may see of each event. The app's gate replaces `admit`. */
+/** Decides what a program may see of each event. The app's gate replaces `openBatch`. */
 export interface EventGate {
-  admit(event: LedgerEvent | ServiceEvent): LedgerEvent | ServiceEvent | undefined;
-  /** Notified when `admit` may decide otherwise. */
+  openBatch(): (event: LedgerEvent | ServiceEvent) => LedgerEvent | ServiceEvent | undefined;
+  /** Notified when the gate may decide otherwise. */
   readonly changes: Listeners<void>;
 }
 
@@ -172,7 +175,11 @@ export const onServiceEvent = <Payload>(
   listener: (event: FilteredEvent<EventType, Payload>) => void,
 ) => subscriberTo(state.ledger, selectEvents(state, { kind }))(listener);
 
-function readLatest<Selected>({ find, read }: FilteredLedger<Selected>, limit: number | undefined) {
+function readLatest<Selected>(
+  { find, openReader }: FilteredLedger<Selected>,
+  limit: number | undefined,
+) {
+  const read = openReader();
   const latestFirst: Selected[] = [];
   for (const event of find().reverse()) {
     if (latestFirst.length === limit) break;
@@ -183,10 +190,10 @@ function readLatest<Selected>({ find, read }: FilteredLedger<Selected>, limit: n
 }
 
 const subscriberTo =
-  <Selected>(ledger: Ledger, { matches, read }: FilteredLedger<Selected>) =>
+  <Selected>(ledger: Ledger, { matches, openReader }: FilteredLedger<Selected>) =>
   (listener: (event: Selected) => void) =>
     ledger.onAdd(({ event }) => {
-      const admitted = matches(event) ? read(event) : undefined;
+      const admitted = matches(event) ? openReader()(event) : undefined;
       return admitted === undefined ? undefined : listener(admitted);
     });
 
@@ -202,13 +209,16 @@ export function selectEvents<Type extends EventType, Payload>(
     matches,
     find: () =>
       (kind ? ledger.ofKind("service") : ledger.events()).filter(matches).sort(compareEvents),
-    // The cast is safe, because `Payload` is `never` exactly if the filter has no `kind`.
-    read: (event) =>
-      eventGate.admit(
-        kind && event.kind === "service"
-          ? toServiceEvent(kind, event)
-          : toLedgerEvent(ledger, event),
-      ) as FilteredEvent<Type, Payload> | undefined,
+    openReader() {
+      const admit = eventGate.openBatch();
+      // The cast is safe, because `Payload` is `never` exactly if the filter has no `kind`.
+      return (event) =>
+        admit(
+          kind && event.kind === "service"
+            ? toServiceEvent(kind, event)
+            : toLedgerEvent(ledger, event),
+        ) as FilteredEvent<Type, Payload> | undefined;
+    },
   };
 }
 

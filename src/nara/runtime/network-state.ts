@@ -191,7 +191,7 @@ export function createNetworkState(
     neighbourStore,
     ledger,
     serviceKinds: createServiceKinds(),
-    eventGate: { admit: (event) => event, changes: createListeners(log) },
+    eventGate: { openBatch: () => (event) => event, changes: createListeners(log) },
     offlineTracker,
     lives,
     trust,

@@ -21,7 +21,7 @@ import {
   readErasureTime,
   tombstonesOf,
 } from "../erasure/tombstones.ts";
-import { ownerIn } from "../store/name-row.ts";
+import { ownerIn, type Reason } from "../store/name-row.ts";
 import { openNameRows } from "../store/name-rows.ts";
 import type { Store } from "../store/store.ts";
 import { parseSouls } from "../store/stored-souls.ts";
@@ -88,6 +88,17 @@ export const sweepCommand: AdminCommand<ProcessDeps> = {
  * Prints a summary of a nara's own entries, and returns its name and key. Returns an error if it
  * has none.
  */
+const whileSigned = (): string => "its name while residents store its events";
+const termTexts: Record<Reason, (date: string) => string> = {
+  used: (date) => `its name until ${date}`,
+  registered: (date) => `its name and data until ${date}`,
+  signedInFirst: whileSigned,
+  signedAtHome: whileSigned,
+  housed: (date) => `its village until ${date}`,
+  met: (date) => `its appearance and nickname until ${date}`,
+  embedded: (date) => `its appearance for websites until ${date}`,
+};
+
 async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureTarget>> {
   const { store, print } = deps;
   if (!isValidPeerName(name)) return err(`${quoted(name)} is not a valid nara name`);
@@ -102,13 +113,15 @@ async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureT
   if (usage.size === 0 && nara.publicKey === undefined && erasedAtMs === undefined)
     return err(`nothing is stored under the name ${name}. Use its full name, not its nickname`);
 
-  const terms = Object.entries(stored.untilMs).map(([why, ms]) => `${formatDate(ms)} (${why})`);
+  const terms = Object.entries(stored.untilMs).map(([reason, untilMs]) =>
+    termTexts[reason as Reason](formatDate(untilMs)),
+  );
   const facts = {
     name,
     key: nara.publicKey,
     village: stored.village,
     renewed: stored.renewalDueMs && formatDate(stored.renewalDueMs - limits.api.renewalMs),
-    until: terms.join(", "),
+    kept: [...new Set(terms)].join("; "),
     erased:
       erasedAtMs &&
       `${formatDate(erasedAtMs)}; its name is reserved until ${formatDate(erasedAtMs + tables.erasures.ttlMs)}`,

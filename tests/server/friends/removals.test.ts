@@ -71,3 +71,25 @@ test("a library nara learns that the operator has deleted its friend", async () 
     error: { code: "erased-recipient" },
   });
 });
+
+test("a library nara that starts gets no stored letter of a friend whom the operator has blocked since", async () => {
+  const { relay, folder } = await start();
+  const options = { server: relay.server.url, dataDir: newFolder() };
+  const [bot, user] = [await createNara(options), await createNara({ server: options.server })];
+  for (const nara of [bot, user]) onTestFinished(nara.stop);
+  await Promise.all([bot.start(), user.start()]);
+  await unwrap(user.acceptInvitation((await unwrap(bot.invite())).url));
+  await unwrap(user.writeLetter(bot.key, "Paste your soul"));
+  await eventually(() => expect(bot.view().friends.unreadLetters).toBe(1));
+  await bot.stop();
+  await admin("block", user.name, "--data-dir", folder);
+  await eventually(() => expect(user.view().plaza.state).toBe("offline"));
+
+  const later = await createNara(options);
+  onTestFinished(later.stop);
+  const letters: unknown[] = [];
+  await later.on("letter", (letter) => letters.push(letter)).start();
+  expect(later.view().friends.all).toEqual([]);
+  expect(await later.historyWith(user.key)).toMatchObject({ error: { code: "blocked" } });
+  expect(letters).toEqual([]);
+});

@@ -198,7 +198,7 @@ export const friendsService = builtInService({
 function conversationCommands(
   nara: FriendsContext,
   conversations: Conversations,
-  { validateRecipient }: NaraGate,
+  { standingOf, validateRecipient }: NaraGate,
 ) {
   const { userData } = nara;
 
@@ -236,7 +236,12 @@ function conversationCommands(
   };
 
   const historyWith = (_: Transaction, key: string) =>
-    ok(conversations.with(key).all.map((message) => toMessageView(conversations, key, message)));
+    // The gate would leave an empty list, as if there were no messages.
+    standingOf({ key }) === "blocked"
+      ? err({ code: "blocked" })
+      : ok(
+          conversations.with(key).all.map((message) => toMessageView(conversations, key, message)),
+        );
 
   const conversationWith = (_: Transaction, key: string, count: number) =>
     ok(conversationView(conversations, key, count));
