@@ -31,6 +31,7 @@ import { storedNoteService } from "../app/services/user-data/stored-note.ts";
 import { unreadableRecordsService } from "../app/services/user-data/unreadable-records.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import { liveViewsService } from "../app/view/live-views.ts";
+import { neighbourListService } from "../app/view/neighbour-list.ts";
 import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
 import type { PlazaView } from "../app/view/view.ts";
 import type { Failure } from "../nara/base/failure.ts";
@@ -285,6 +286,7 @@ const libraryServices = [
   activityFeedService,
   networkActivityService,
   liveViewsService,
+  neighbourListService,
   // The beliefs must learn of a change before the program's listeners, which may read them.
   beliefsService,
   eventsService,

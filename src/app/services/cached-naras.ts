@@ -7,6 +7,7 @@
 import * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { DeviceStore } from "../base/app-ports.ts";
+import { appearanceEntries } from "../base/appearance-schema.ts";
 import { characters } from "../base/characters.ts";
 import type { NaraReference } from "../gate/standing.ts";
 
@@ -15,9 +16,7 @@ const finite = v.pipe(v.number(), v.finite());
 const cachedNaraSchema = v.object({
   name: v.string(),
   publicKey: v.string(),
-  id: v.string(),
-  aura: v.object({ primary: v.string(), secondary: v.string() }),
-  personality: v.object({ agreeableness: finite, sociability: finite, chill: finite }),
+  ...appearanceEntries,
   /** The browser badge, or "". The rest of a flair changes too often. */
   flair: v.optional(v.string(), ""),
   nickname: v.optional(v.string(), ""),

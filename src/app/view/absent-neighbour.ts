@@ -1,4 +1,6 @@
 /** What the worker and the page both know about neighbours that have not described themselves. */
+import { browserBadge } from "../../nara/identity/flair.ts";
+import type { FriendProfile } from "../services/friends/current-card.ts";
 import type { NaraAppearance, NeighbourView } from "./view.ts";
 
 /** The default values for a nara that is not among the nara's neighbours. */
@@ -31,3 +33,25 @@ export const absentNeighbour: Omit<
  */
 export const isPersonalityKnown = ({ personality }: Pick<NaraAppearance, "personality">): boolean =>
   personality.agreeableness + personality.sociability + personality.chill > 0;
+
+/** Converts a friend to an entry of the list. `listed` adds to it only if it is the same nara. */
+export function asNeighbour(friend: FriendProfile, listed?: NeighbourView): NeighbourView {
+  const { key: publicKey, name, id, aura, personality, nickname, elsewhere } = friend;
+  const known = listed?.publicKey === publicKey && elsewhere === null ? listed : undefined;
+  // A card has no flair.
+  const flair = known?.flair || known?.version ? known.flair : browserBadge;
+  const online = elsewhere === "awake" ? "ONLINE" : "OFFLINE";
+  const profile = { name, publicKey, id, aura, personality, nickname, flair };
+  return { ...absentNeighbour, online, ...friend.hat, ...known, ...profile };
+}
+
+/** Returns the entry for a name, from the village's entry and the friends who have that name. */
+export function withFriends(
+  listed: NeighbourView | undefined,
+  friends: readonly FriendProfile[],
+): NeighbourView | undefined {
+  const friend = friends.find(({ key }) => key === listed?.publicKey) ?? friends.at(-1);
+  if (friend === undefined) return listed;
+  // Events identify a nara only by name, so a nickname could attribute one to the wrong friend.
+  return asNeighbour(friends.length > 1 ? { ...friend, nickname: "" } : friend, listed);
+}

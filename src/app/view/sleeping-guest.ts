@@ -2,6 +2,7 @@
 
 import * as v from "valibot";
 import { isGeneratedName } from "../../nara/identity/names.ts";
+import { appearanceEntries } from "../base/appearance-schema.ts";
 
 const colour = v.pipe(v.string(), v.regex(/^#[\da-f]{6}$/i));
 
@@ -11,7 +12,7 @@ export const sleepingGuestSchema = v.object({
   /** In base58. It determines the nara's shape. */
   id: v.pipe(v.string(), v.regex(/^[a-z\d]{1,44}$/i)),
   aura: v.object({ primary: colour, secondary: colour }),
-  personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
+  personality: appearanceEntries.personality,
   lastSeenAtMs: v.number(),
 });
 

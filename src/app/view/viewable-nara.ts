@@ -7,9 +7,15 @@ import type { ProtocolService } from "../../nara/services/service-list.ts";
 import { activityFeedService } from "../activity/feed.ts";
 import { networkActivityService } from "../activity/network-activity.ts";
 import { liveViewsService } from "./live-views.ts";
+import { neighbourListService } from "./neighbour-list.ts";
 import type { NaraViewDelta } from "./view-parts.ts";
 
-const viewServices = [activityFeedService, networkActivityService, liveViewsService] as const;
+const viewServices = [
+  activityFeedService,
+  networkActivityService,
+  liveViewsService,
+  neighbourListService,
+] as const;
 
 type AllServices<Added> = ProtocolService | Added | (typeof viewServices)[number];
 

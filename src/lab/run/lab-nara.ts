@@ -5,11 +5,14 @@
  * partition are equal, and it trusts the naras that it meets in its first ten minutes. Its daily
  * checkpoint is never due within a run, so the user may propose one as soon as it has booted.
  */
+
+import { provideAppPorts } from "../../app/base/app-ports.ts";
 import { connectivityService } from "../../app/services/connectivity.ts";
 import { memoryService } from "../../app/services/memory/memory.ts";
 import { ownCloutService } from "../../app/services/own-clout/own-clout.ts";
 import { recallService } from "../../app/services/recall/recall.ts";
 import { liveViewsService } from "../../app/view/live-views.ts";
+import { neighbourListService } from "../../app/view/neighbour-list.ts";
 import type { Failure } from "../../nara/base/failure.ts";
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -84,7 +87,9 @@ export const attacksService = builtInService({
 });
 
 export const labServices = [
+  provideAppPorts({}),
   liveViewsService,
+  neighbourListService,
   recallService,
   memoryService,
   ownCloutService,

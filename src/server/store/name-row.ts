@@ -25,6 +25,7 @@
  */
 
 import * as v from "valibot";
+import { appearanceEntries } from "../../app/base/appearance-schema.ts";
 import { characters } from "../../app/base/characters.ts";
 import { dayMs } from "../../relay/base/limits.ts";
 import { dayOf } from "./capacity.ts";
@@ -51,9 +52,7 @@ const reserving: readonly Reason[] = ["used", "registered", "signedInFirst", "si
 
 /** The data needed to draw a nara. */
 export const appearanceSchema = v.object({
-  id: v.string(),
-  aura: v.object({ primary: v.string(), secondary: v.string() }),
-  personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
+  ...appearanceEntries,
   flair: v.string(),
   trend: v.string(),
   trendEmoji: v.string(),

@@ -144,17 +144,11 @@ type HostStatus =
   | Exclude<HostState, { status: "running" }>
   | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
 
-const neighbourInputs = ["neighbours", "friends"] as const;
-
-/**
- * @param shownName names the naras in error messages
- * @param neighboursIn returns the neighbours to show, whenever they or the friends change
- */
+/** @param shownName names the naras in error messages */
 export const createNaraClient = (
   connection: NaraConnection,
   { client: texts, errors }: Pick<Catalogue, "client" | "errors">,
   shownName: NameResolver,
-  neighboursIn = (view: HostedView): NaraView["neighbours"] => view.neighbours,
 ): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
@@ -169,7 +163,6 @@ export const createNaraClient = (
   const pendingCommands = new Map<number, (result: ShownResult<unknown>) => void>();
   const traceListeners = createListeners<TraceBatch>();
   let replica: HostReplica = emptyReplica;
-  let shownNeighbours: NaraView["neighbours"] = [];
   let lastId = 0;
   let isHelloSent = false;
 
@@ -192,11 +185,8 @@ export const createNaraClient = (
 
   const showView = (next: HostedView, before: HostedView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {
-      const inputs = name === "neighbours" ? neighbourInputs : [name];
-      if (inputs.every((input) => next[input] === before?.[input])) continue;
-      const partBefore = name === "neighbours" ? before && shownNeighbours : before?.[name];
-      if (name === "neighbours") shownNeighbours = neighboursIn(next);
-      const part = name === "neighbours" ? shownNeighbours : next[name];
+      const [part, partBefore] = [next[name], before?.[name]];
+      if (part === partBefore) continue;
       if (name === "postcards" || name === "activities") setWrittenCards(locateCards(next));
       const { key } = viewPartOf(name);
       if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withFriends } from "../naras/neighbour-list.ts";
+import { withFriends } from "../../app/view/absent-neighbour.ts";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
 import { findBlocked, findFriend, hasNamesake, resolveSubject, subjectOf } from "./friend-names.ts";
@@ -9,7 +9,7 @@ const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
   (nara) => sampleFriend(nara, []).all,
 );
 const friends = { ...sampleView(0, 0).friends, all, blocked: [{ key: "old+/=", name: "alice" }] };
-const view = { friends, neighbours: withFriends([present], friends) };
+const view = { friends, neighbours: [withFriends(present, all)!] };
 
 test("friends who share a name are found by key, and the name resolves to the friend who is a neighbour", () => {
   expect(all.map(subjectOf)).toEqual(["new-_", "old-_"]);
@@ -39,11 +39,9 @@ test("a sheet that was opened by name follows the friend's key through a change 
   expect(resolveSubject(later, "bob", before)).toEqual({ subject: "bob", name: "bob" });
 });
 
-test("a deleted friend is no neighbour, and is told apart from the next holder of its name", () => {
+test("a deleted friend is told apart from the next holder of its name", () => {
   const deleted = { ...all[1]!, standing: "deleted" as const };
   const alone = { ...friends, all: [deleted] };
-  expect(withFriends([], alone)).toEqual([]);
   expect(hasNamesake({ friends: alone, neighbours: [] }, deleted)).toBe(false);
-  expect(withFriends([present], alone)).toEqual([present]);
   expect(hasNamesake({ friends: alone, neighbours: [present] }, deleted)).toBe(true);
 });

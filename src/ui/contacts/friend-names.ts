@@ -3,7 +3,7 @@
  *
  * A friend is identified by its public key, because the name of a long-absent nara expires, and
  * another nara can then take it. Events, postcards and old links contain only a name, which
- * resolves to the neighbour that currently holds the name (neighbour-list.ts).
+ * resolves to the neighbour that currently holds the name (app/view/page-neighbours.ts).
  */
 
 import { type Accessor, createMemo } from "solid-js";

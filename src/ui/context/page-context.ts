@@ -33,7 +33,6 @@ import { type ProxyProblem, trackProxyProblem } from "../connection/proxy-proble
 import { createCreatures, createLandscapeMotion } from "../naras/creatures.ts";
 import { type LastAppearance, readLastAppearance } from "../naras/last-appearance.ts";
 import { createNames, type KnownNara, listKnownNaras } from "../naras/names.ts";
-import { withFriends } from "../naras/neighbour-list.ts";
 import { createRecentLines, loadResidentLines, type RecentLines } from "../naras/spoken-lines.ts";
 import type { DisplayContext } from "./display-context.ts";
 
@@ -169,13 +168,7 @@ export const createPageContext = (
     const isVisiting = status.status === "running" && status.village;
     return (isVisiting ? names.withoutNicknames() : names).shownName(name);
   };
-  const client: NaraClient = createNaraClient(
-    host,
-    catalogue,
-    shownName,
-    ({ neighbours, friends }) =>
-      friends === undefined ? neighbours : withFriends(neighbours, friends),
-  );
+  const client: NaraClient = createNaraClient(host, catalogue, shownName);
   const [distantResident, introduceResident] = createSignal<DistantResident>();
   const isRunning = createMemo((before) => before || client.host().status === "running");
   // A website's guest has no such part.

@@ -1,5 +1,6 @@
 /** Caches the names and look of the user's nara, so that the next visit can show it at once. */
 import * as v from "valibot";
+import { appearanceEntries } from "../../app/base/appearance-schema.ts";
 import { type PageStorage, parseJson } from "../browser/page-storage.ts";
 
 export type LastAppearance = v.InferOutput<typeof lastAppearanceSchema>;
@@ -9,9 +10,7 @@ const lastAppearanceKey = "looks";
 const lastAppearanceSchema = v.object({
   name: v.string(),
   nickname: v.optional(v.string()),
-  aura: v.object({ primary: v.string(), secondary: v.string() }),
-  id: v.string(),
-  personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
+  ...appearanceEntries,
 });
 
 /**

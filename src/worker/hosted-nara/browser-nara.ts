@@ -18,12 +18,13 @@ import { collectAlbumItems } from "../../app/device/album-collector.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { createHandover } from "../../app/device/handover.ts";
 import { ownNameService } from "../../app/device/own-name.ts";
+import { pageCacheService } from "../../app/device/page-cache.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
 import { gateService } from "../../app/services/gate.ts";
 import { naraCacheService } from "../../app/services/nara-cache.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
-import { sleepersService } from "../../app/view/sleepers.ts";
+import { pageNeighboursService } from "../../app/view/page-neighbours.ts";
 import { watchTrace } from "../../app/view/trace-view.ts";
 import { residentNews } from "../../locales/en/resident-news.ts";
 import type { Log } from "../../nara/base/ports.ts";
@@ -92,7 +93,8 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         server: connection.server,
         services: [
           visits,
-          sleepersService,
+          pageCacheService,
+          pageNeighboursService,
           ownNameService(connection.mesh, replaceName),
           outboxService(serviceValues, canReachPeers),
           eventFilesService(shared.clock, isOnWebsite),

@@ -60,7 +60,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         host: unknownHost,
         ports: { ...ports, mesh: connection.mesh, plaza },
         services: [
-          provideAppPorts({ onReplaced, strangerPolicy: policy }),
+          provideAppPorts({ onReplaced, strangerPolicy: policy, isOnWebsite: true }),
           gateService,
           oneDeviceService,
           connectivityService,

@@ -11,11 +11,11 @@ import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import type { eventFilesService } from "../../app/device/event-files.ts";
 import type { Handover, HandoverOptions } from "../../app/device/handover.ts";
 import type { ownNameService } from "../../app/device/own-name.ts";
+import type { pageCacheService } from "../../app/device/page-cache.ts";
 import type { outboxService } from "../../app/device/postcard-outbox.ts";
 import type { visitsService } from "../../app/device/visits.ts";
 import type { NaraGate } from "../../app/services/gate.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
-import type { sleepersService } from "../../app/view/sleepers.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { BaseView, NaraView } from "../../app/view/view-parts.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
@@ -29,7 +29,7 @@ import type { websiteVillageService } from "./website-village.ts";
 
 /** The services that exist only in a browser, because they use its files, database or origin. */
 type DeviceService =
-  | typeof sleepersService
+  | typeof pageCacheService
   | ReturnType<
       | typeof eventFilesService
       | typeof outboxService

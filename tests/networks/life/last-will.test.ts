@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { isPersonalityKnown } from "../../../src/app/view/absent-neighbour.ts";
-import { sleepersService } from "../../../src/app/view/sleepers.ts";
+import { pageNeighboursService } from "../../../src/app/view/page-neighbours.ts";
 import { utf8 } from "../../../src/nara/codec/utf8.ts";
 import { chauTopic, mayBeLastWill } from "../../../src/nara/events/presence.ts";
 import { decodeSyncEvent, mentionsOf, oldestFirst } from "../../../src/nara/events/sync-event.ts";
@@ -84,7 +84,7 @@ test.for([
   "a neighbour that is killed before its first newspaper is listed as $online, even after a reload",
   async ({ hasLastWill, online }) => {
     const { clock, broker, join } = createAppNetwork({ crypto: createSimulatedCrypto() });
-    const bob = join("bob", { services: [sleepersService] });
+    const bob = join("bob", { services: [pageNeighboursService] });
     await clock.pass({ minutes: 1 });
     const listedOnNewPage = () => bob.view().neighbours;
     const lastWills: (string | undefined)[] = [];

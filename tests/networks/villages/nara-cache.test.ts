@@ -5,11 +5,12 @@ import { expect, test, vi } from "vitest";
 import { type AppNara, createAppNara } from "../../../src/app/app-nara.ts";
 import type { AppPortsOptions, DeviceStore } from "../../../src/app/base/app-ports.ts";
 import { hpke } from "../../../src/app/base/hpke.ts";
+import { pageCacheService } from "../../../src/app/device/page-cache.ts";
 import type { CachedNara } from "../../../src/app/services/cached-naras.ts";
 import { maxCachedNaras, naraCacheService } from "../../../src/app/services/nara-cache.ts";
 import { createIdleNara } from "../../../src/app/testing/idle-nara.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
-import { sleepersService } from "../../../src/app/view/sleepers.ts";
+import { pageNeighboursService } from "../../../src/app/view/page-neighbours.ts";
 import { withDelta } from "../../../src/app/view/view-parts.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { historyService } from "../../../src/nara/services/history/history.ts";
@@ -31,7 +32,7 @@ async function meetAmongPeers() {
   const { clock, join } = network;
   const deviceStore = createMemoryDevice();
   const open = async () => {
-    const page = join("ana", { deviceStore, services: [sleepersService] });
+    const page = join("ana", { deviceStore, services: [pageNeighboursService] });
     await clock.pass({ ms: 1 });
     return page;
   };
@@ -109,7 +110,13 @@ test("a neighbour that only stays online causes a write every few minutes", asyn
 
 function addReturningPerson(village: SleepyVillage, name: string, ports: AppPortsOptions) {
   return village.server.addPage(name, (deps) =>
-    createAppNara({ ...deps, ...ports, hpke, host: browserHost, services: [sleepersService] }),
+    createAppNara({
+      ...deps,
+      ...ports,
+      hpke,
+      host: browserHost,
+      services: [pageCacheService, pageNeighboursService],
+    }),
   );
 }
 
@@ -129,7 +136,7 @@ test("the residents' word replaces the cache, which stands in for them offline",
 
   const reconnect = server.disconnect("ana");
   ana.start();
-  const page = ana.instance() as AppNara<typeof sleepersService>;
+  const page = ana.instance() as AppNara<typeof pageCacheService>;
   // A page has only the first view and the changes.
   let shown = page.view();
   page.watch((delta) => (shown = withDelta(shown, delta)));
@@ -173,9 +180,9 @@ test("where there are no residents, a faceless neighbour causes no polling", asy
 });
 
 async function openIdle(device: DeviceStore, clock = createVirtualClock()) {
-  const nara = createIdleNara([sleepersService], clock, { device });
+  const nara = createIdleNara([pageCacheService], clock, { device });
   await cacheOf(nara).load();
-  return nara as AppNara<typeof sleepersService>;
+  return nara as AppNara<typeof pageCacheService>;
 }
 
 test("the cache of an earlier release's page is taken over whole", async () => {

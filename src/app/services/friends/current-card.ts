@@ -1,27 +1,36 @@
 /**
- * Decides which nickname of a friend is current. A card arrives with mail, and the nara cache stores
- * what the friend has last said in the village. The later of the two counts.
+ * The one rule for how a friend looks, in views and notifications alike. Only the nickname and the
+ * aura of a key can change.
+ *
+ * 1. A friend speaks through the card in its mail, and through the village. The directory ranks the
+ *    village's sources, and the nara cache stores and dates its answer.
+ * 2. The later of the two counts. Mail can be delayed, and can come from another village, so no rank
+ *    could decide between them.
+ * 3. The server reports the aura of a friend in another village as it is now, so that is the latest.
  */
 import type { CachedNara } from "../cached-naras.ts";
 import { type Conversations, latestOf } from "./conversations.ts";
+import type { FriendView } from "./friends-view.ts";
 import type { NaraCard } from "./mail.ts";
+import type { RemoteFriend } from "./remote-friends.ts";
 
-export function isCardLater(
+export type FriendProfile = NaraCard & Pick<FriendView, "elsewhere" | "hat">;
+
+export function currentCard(
   card: NaraCard,
   conversations: Conversations,
   record: CachedNara | undefined,
-): boolean {
-  // A record without an aura is of a nara that left before it described itself.
-  if (record?.publicKey !== card.key || record.aura.primary === "") return true;
+  remote?: RemoteFriend,
+): FriendProfile {
   const [lastReceived] = latestOf(Object.values(conversations.with(card.key).theirs), 1);
-  return record.lastSeenAtMs <= (lastReceived?.atMs ?? 0);
+  // A record without an aura is of a nara that left before it described itself.
+  const isDescribed = record?.publicKey === card.key && record.aura.primary !== "";
+  const latest = isDescribed && record.lastSeenAtMs > (lastReceived?.atMs ?? 0) ? record : card;
+  return {
+    ...card,
+    nickname: latest.nickname,
+    aura: remote?.aura ?? latest.aura,
+    elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",
+    ...(remote?.hat && { hat: remote.hat }),
+  };
 }
-
-export const currentCard = (
-  card: NaraCard,
-  conversations: Conversations,
-  record: CachedNara | undefined,
-): NaraCard =>
-  record === undefined || isCardLater(card, conversations, record)
-    ? card
-    : { ...card, nickname: record.nickname };

@@ -1,7 +1,6 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
-import type { CachedNara } from "../cached-naras.ts";
 import type { NaraGate } from "../gate.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import {
@@ -28,11 +27,10 @@ import {
   type MailState,
   noScore,
 } from "./conversations.ts";
-import { currentCard } from "./current-card.ts";
+import type { FriendProfile } from "./current-card.ts";
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 import type { Mailbox, MailboxState } from "./mailbox.ts";
-import type { RemoteFriends } from "./remote-friends.ts";
 
 export type { FriendGame, MailboxState, MailState, NaraCard };
 
@@ -172,10 +170,9 @@ export interface FriendsView extends Pats {
 
 interface FriendsViewDeps {
   readonly conversations: Conversations;
-  readonly remoteFriends: RemoteFriends;
   readonly mailbox: Mailbox;
   readonly gate: NaraGate;
-  readonly cachedNaras: ReadonlyMap<string, CachedNara>;
+  profileOf(card: NaraCard): FriendProfile;
   myCard(): NaraCard;
 }
 
@@ -250,10 +247,9 @@ export const ownInvitationView = (invitation: Invitation, mailbox: Mailbox): Inv
 
 function friendView(friend: Friend, deps: FriendsViewDeps): FriendView {
   const { card, sinceMs, secret } = friend;
-  const { conversations, remoteFriends } = deps;
+  const { conversations } = deps;
   const conversation = conversations.with(card.key);
   const { mine, theirs, unread, revision } = conversation;
-  const remote = remoteFriends.of(card);
   const count = (type: FriendMessageView["type"]) => ({
     mine: mine[type].length,
     theirs: theirs[type].length,
@@ -268,11 +264,8 @@ function friendView(friend: Friend, deps: FriendsViewDeps): FriendView {
   const isRejected = isRefused(lastSentState) && (lastSent?.atMs ?? 0) >= (lastReceived?.atMs ?? 0);
   const standing = isRejected ? "rejected" : secret === undefined ? "friend" : "invited";
   return {
-    ...currentCard(card, conversations, deps.cachedNaras.get(card.name)),
-    aura: remote?.aura ?? card.aura,
+    ...deps.profileOf(card),
     sinceMs,
-    elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",
-    ...(remote?.hat && { hat: { ...remote.hat } }),
     lastSentState,
     standing: deps.gate.standingOf(card) === "deleted" ? "deleted" : standing,
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,

@@ -8,6 +8,7 @@
 
 import * as v from "valibot";
 import type { Failure } from "../../../nara/base/failure.ts";
+import { createListeners } from "../../../nara/base/listeners.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
@@ -51,7 +52,7 @@ import {
   sequenceFloors,
   unsentMark,
 } from "./conversations.ts";
-import { isCardLater } from "./current-card.ts";
+import { currentCard, type FriendProfile } from "./current-card.ts";
 import { followDeletedFriends } from "./deleted-friends.ts";
 import { conversationView, friendsView, toMessageView } from "./friends-view.ts";
 import { letterLimit } from "./letter-limit.ts";
@@ -84,7 +85,7 @@ export const friendsService = builtInService({
     const { nara, myCard, conversations, mailbox, outbox } = createMailSender(context, needs);
     const { me, server } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
-    const remoteFriends = trackRemoteFriends(nara);
+    const remoteFriends = trackRemoteFriends(nara, () => updateProfiles());
     const deletions = followDeletedFriends(nara, needs);
     const mailReceiver = createMailReceiver(nara, {
       sync,
@@ -101,38 +102,34 @@ export const friendsService = builtInService({
       void mailReceiver.receiveDirect(payload.sealed);
       return {};
     });
-    const view = () =>
-      friendsView(nara, {
-        conversations,
-        remoteFriends,
-        mailbox,
-        gate,
-        cachedNaras: cache.records,
-        myCard,
-      });
+    const profileOf = (card: NaraCard): FriendProfile =>
+      currentCard(card, conversations, cache.records.get(card.name), remoteFriends.of(card));
+    const view = () => friendsView(nara, { conversations, mailbox, gate, profileOf, myCard });
     userData.onChange(nara.viewChanged);
     const refreshActivities = feed.addSource(() => listMailActivities(view(), me.name));
     userData.onChange(refreshActivities);
     gate.onChange(refreshActivities);
     gate.useContacts(indexContacts(userData));
 
-    /** Has the cache follow the friends, and gives the directory the cards that know better. */
-    const shareCards = async (): Promise<void> => {
+    let cardsByName = new Map<string, readonly NaraCard[]>();
+    const profileChanges = createListeners<string>(nara.log);
+    /** Passes the friends' profiles on to the list of neighbours, the directory and the cache. */
+    const updateProfiles = async (): Promise<void> => {
+      const [cards, before] = [listFriends(userData).map(({ card }) => card), cardsByName];
+      cardsByName = new Map();
+      for (const card of cards)
+        cardsByName.set(card.name, [...(cardsByName.get(card.name) ?? []), card]);
+      for (const name of new Set([...before.keys(), ...cardsByName.keys()]))
+        profileChanges.notify(name);
+      nara.viewChanged();
       await cache.load();
-      const cards = listFriends(userData).map(({ card }) => card);
-      for (const card of cards) {
-        const { key: publicKey, ...shown } = card;
-        if (isCardLater(card, conversations, cache.records.get(card.name)))
-          nara.directory.offerAppearance({ ...shown, publicKey }, "card");
-      }
+      for (const { key, ...profile } of cards.map(profileOf))
+        nara.directory.offerAppearance({ ...profile, publicKey: key }, "card");
       cache.retain(cards.map(({ key }) => key));
     };
-    userData.watch(friendships, () => void shareCards());
-    userData.watch(profiles, () => void shareCards());
-    cache.onChange((name) => {
-      const key = cache.records.get(name)?.publicKey;
-      if (key === undefined || findFriend(userData, key)) nara.viewChanged();
-    });
+    userData.watch(friendships, () => void updateProfiles());
+    userData.watch(profiles, () => void updateProfiles());
+    cache.onChange((name) => cardsByName.has(name) && nara.viewChanged());
 
     const takePats = async (): Promise<void> => {
       if (!userData.isPersistent || !(await sync.ensurePulled()) || sync.hasGaps()) return;
@@ -166,6 +163,14 @@ export const friendsService = builtInService({
     let subscriptions: readonly Cancel[] = [];
     return {
       conversations,
+      names: () => cardsByName.keys(),
+      /** Returns the friends with this name who are neither blocked nor deleted. */
+      named: (name: string): readonly FriendProfile[] =>
+        (cardsByName.get(name) ?? [])
+          .filter((card) => gate.standingOf(card) === "friend")
+          .map(profileOf),
+      /** Calls a listener with each name for which `named` may have a new answer. */
+      onProfileChange: profileChanges.add,
       flushOutbox: outbox.flush,
       start() {
         subscriptions = [

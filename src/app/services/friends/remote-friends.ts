@@ -40,7 +40,7 @@ export interface RemoteFriends {
   stop(): void;
 }
 
-export function trackRemoteFriends(nara: FriendsContext): RemoteFriends {
+export function trackRemoteFriends(nara: FriendsContext, onChange: () => void): RemoteFriends {
   /**
    * Remote friends by public key. An entry stays, as offline, if the server forgets the friend, for
    * example after a server restart.
@@ -76,7 +76,7 @@ export function trackRemoteFriends(nara: FriendsContext): RemoteFriends {
           remote.set(key, found ? toRemoteFriend(found) : { isOnline: false });
       }
     }
-    if (JSON.stringify([...remote]) !== before) nara.viewChanged();
+    if (JSON.stringify([...remote]) !== before) onChange();
     return isComplete;
   };
   const task = createBackgroundTask(nara, lookUp, () =>

@@ -8,27 +8,19 @@ import * as v from "valibot";
 import { ok } from "../../../nara/base/result.ts";
 import { service } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
+import { appearanceEntries } from "../../base/appearance-schema.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
 import { removalsService } from "../removals.ts";
 
-const aura = v.object({ primary: v.string(), secondary: v.string() });
+const { aura } = appearanceEntries;
 
 const albumItemSchema = v.object({
   /** A unique id that starts with the item's kind. */
   id: v.string(),
   kind: v.picklist(["postcard", "resident-postcard", "stamp", "game", "checkpoint"]),
   /** A snapshot of the nara that the item belongs to. */
-  nara: v.object({
-    name: v.string(),
-    id: v.string(),
-    aura,
-    personality: v.object({
-      agreeableness: v.number(),
-      sociability: v.number(),
-      chill: v.number(),
-    }),
-  }),
+  nara: v.object({ name: v.string(), ...appearanceEntries }),
   atMs: v.number(),
   /** When a postcard was sent, or 0 for other kinds. */
   sentAtMs: v.number(),

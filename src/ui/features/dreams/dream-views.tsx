@@ -16,7 +16,6 @@ import { useFriendName } from "../../contacts/friend-names.ts";
 import { withCharacter } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { noonOf } from "../../context/time.ts";
-import { livingFriends } from "../../naras/neighbour-list.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
 import { attainablePlaces } from "./attainable-places.ts";
 import { drawDream } from "./pictures/draw-dream.ts";
@@ -112,8 +111,8 @@ export function createDreamViews(texts: DreamTexts): DreamViews {
      */
     const recipients = createMemo(() => {
       const isInDream = ({ id }: FriendView) => props.dream.companions.some((c) => c.id === id);
-      return livingFriends(client.view.friends)
-        .filter(({ key }) => !sentTo().includes(key))
+      return client.view.friends.all
+        .filter(({ key, standing }) => standing !== "deleted" && !sentTo().includes(key))
         .toSorted((a, b) => Number(isInDream(b)) - Number(isInDream(a)));
     });
     const send = async (friend: FriendView): Promise<void> => {

@@ -168,7 +168,12 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
     const text = query.has("folded") ? undefined : (card.foldedMessage ?? card.message);
     return { selection: { type: "postcard", signedCard: card.signedCard }, text };
   };
-  const [item] = createResource(() => nara, findItem);
+  // After a block, the nara no longer supplies the text, but the item can still be reported.
+  const [item] = createResource<ReportableItem | undefined, NamedKey>(
+    () => nara && { ...nara, snapshot: client.snapshotCount() },
+    async (named, { value }) =>
+      (await findItem(named)) ?? (value && { selection: value.selection }),
+  );
   const isOnlyForwarded = client.view.postcards.carriedCards.some(
     ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
   );
@@ -189,8 +194,8 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
           <Show when={isOnlyForwarded}>
             <p class="notice">{texts.onlyForwarded}</p>
           </Show>
-          <Show when={hasForm() && item.state === "ready"}>
-            <Show when={item()} fallback={<p>{texts.gone}</p>}>
+          <Show when={hasForm() && ["ready", "refreshing"].includes(item.state)}>
+            <Show when={item.latest} fallback={<p>{texts.gone}</p>}>
               {(found) => <AbuseReportForm nara={nara} item={found()} />}
             </Show>
           </Show>
@@ -228,7 +233,7 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
         </p>
       </Show>
       <Show when={!isSent()}>
-        <Show when={!findBlocked(client.view, props.nara.key) && props.item.text}>
+        <Show when={props.item.text}>
           <blockquote dir="auto" translate="no">
             {props.item.text}
           </blockquote>

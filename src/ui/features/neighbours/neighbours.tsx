@@ -3,6 +3,7 @@
  */
 
 import { createComputed, createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { asNeighbour } from "../../../app/view/absent-neighbour.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -21,7 +22,7 @@ import { findFriend, relationTo, subjectOf } from "../../contacts/friend-names.t
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { matchesSearch } from "../../naras/names.ts";
-import { asNeighbour, livingFriends, sortNeighbours } from "../../naras/neighbour-list.ts";
+import { sortNeighbours } from "../../naras/neighbour-list.ts";
 import { countPeople, listPeople } from "../../naras/people.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
@@ -51,8 +52,10 @@ export const Neighbours = () => {
    * a friend who shares a name with another friend.
    */
   const namesakes = createMemo(() =>
-    livingFriends(view.friends)
-      .filter(({ key, name }) => findFriend(view, name)?.key !== key)
+    view.friends.all
+      .filter(
+        ({ key, name, standing }) => standing !== "deleted" && findFriend(view, name)?.key !== key,
+      )
       .map((friend) => asNeighbour(friend)),
   );
   const found = createMemo(() => {
@@ -71,11 +74,13 @@ export const Neighbours = () => {
     const sectionOf = new Map<string, string>([
       ...people().sleepers.map(({ name }) => [name, "sleeper"] as const),
       ...people().passersBy.map(({ name }) => [name, "passerBy"] as const),
-      ...livingFriends(view.friends).map(({ name }) => [name, "friend"] as const),
     ]);
+    const friendKeys = new Set(view.friends.all.map(({ key }) => key));
     const groups = new Map<string, NeighbourView[]>();
     for (const nara of found()) {
-      const section = sectionOf.get(nara.name) ?? names.kindOf(nara.name);
+      const section = friendKeys.has(nara.publicKey)
+        ? "friend"
+        : (sectionOf.get(nara.name) ?? names.kindOf(nara.name));
       const group = groups.get(section) ?? [];
       groups.set(section, group);
       group.push(nara);

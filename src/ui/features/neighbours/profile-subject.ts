@@ -3,7 +3,7 @@
  * friend, or a nara that only the server knows.
  */
 import { createEffect, createResource } from "solid-js";
-import { isPersonalityKnown } from "../../../app/view/absent-neighbour.ts";
+import { asNeighbour, isPersonalityKnown } from "../../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { shownOnline } from "../../connection/connection-status.ts";
@@ -11,7 +11,6 @@ import { findBlocked, relationTo, subjectOf, useSubject } from "../../contacts/f
 import { withCharacter } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { browserBadge } from "../../naras/names.ts";
-import { asNeighbour } from "../../naras/neighbour-list.ts";
 import { iframePathOf } from "../../navigation/embedding.ts";
 
 export type ProfileSubject = ReturnType<typeof createProfileSubject>;

@@ -14,7 +14,6 @@ import { NaraName } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { livingFriends } from "../../naras/neighbour-list.ts";
 import { listPeople } from "../../naras/people.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
@@ -123,9 +122,12 @@ export const Scene = (props: SceneProps) => {
     if (hidden) newsWaitsUntilMs = habitAtMs + habitDurationMs;
   });
 
-  const friends = createMemo(() => [
-    ...new Set(byLatestLetter(livingFriends(view.friends)).map(({ name }) => name)),
-  ]);
+  const friends = createMemo(() => {
+    const listed = new Set(view.neighbours.map(({ publicKey }) => publicKey));
+    return byLatestLetter(view.friends.all).flatMap(({ key, name }) =>
+      listed.has(key) ? name : [],
+    );
+  });
   /** Half of the slots are for people: friends first, then those who are awake, then sleepers. */
   const sleepers = createMemo(() => {
     const people = listPeople(view, names.kindOf);

@@ -13,13 +13,7 @@ import type { EventQuery, RecalledPage } from "../../../../app/view/view.ts";
 import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
 import type { TracedMessage, TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import type { ShownResult } from "../../../connection/nara-client.ts";
-import {
-  type LogItem,
-  narasOf,
-  type TracedDrop,
-  toDroppedItem,
-  toRecalledItem,
-} from "./log-items.ts";
+import { type LogItem, type TracedDrop, toDroppedItem, toRecalledItem } from "./log-items.ts";
 
 export interface LogState {
   /** Newest first. */
@@ -52,8 +46,11 @@ export interface LogFeed {
   record(batch: TraceBatch): void;
   /** Reports that entries of the trace were missed. */
   invalidate(): void;
-  /** Removes the items that mention these naras, even if the list is held, and reloads later. */
-  forget(names: ReadonlySet<string>): void;
+  /**
+   * Discards what the nara has sent so far, because it may no longer be shown. The reader keeps their
+   * place: the listed events are read again, and none is added.
+   */
+  reset(): Promise<void>;
   /** Updates the list or, if it is held, only the number of new items. Call it periodically. */
   tick(): Promise<void>;
   /** Returns a recent drop or message, whether or not it matches the filter. */
@@ -130,7 +127,10 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
   };
 
   /** Reads a full page. Returns undefined if that fails, or if a later read has started. */
-  const read = async (start: string | undefined): Promise<RecalledPage | undefined> => {
+  const read = async (
+    start: string | undefined,
+    count = pageSize,
+  ): Promise<RecalledPage | undefined> => {
     const thisRead = Symbol();
     activeRead = thisRead;
     cooldownTicks = 0;
@@ -142,7 +142,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
       cooldownTicks += cooldownTicksPerRequest;
       if (!result.ok) break;
       page = { ...result.value, entries: [...page.entries, ...result.value.entries] };
-    } while (page.cursor !== undefined && page.entries.length < pageSize);
+    } while (page.cursor !== undefined && page.entries.length < count);
     publish({ error: result.ok ? undefined : String(result.error) });
     activeRead = undefined;
     isStale ||= !result.ok;
@@ -239,15 +239,18 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     invalidate() {
       isStale = true;
     },
-    forget(names) {
-      const isAboutOthers = (item: LogItem) => !narasOf(item).some((name) => names.has(name));
-      for (const items of [stored, changes, drops.ignored, drops.rejected])
-        for (const item of [...items.values()])
-          if (item !== undefined && !isAboutOthers(item)) items.delete(item.key);
-      for (const [kind, items] of messages) messages.set(kind, items.filter(isAboutOthers));
-      listedUnstored = listedUnstored.filter(isAboutOthers);
+    async reset() {
+      for (const items of [changes, drops.ignored, drops.rejected, messages, copies]) items.clear();
+      listedUnstored = [];
       isStale = true;
-      if (state.loaded !== "nothing") publishItems();
+      if (state.loaded === "nothing") return reload();
+      const page = await read(undefined, stored.size + newCount);
+      if (page === undefined) return;
+      const listed = new Set(stored.keys());
+      stored.clear();
+      append(page);
+      for (const key of stored.keys()) if (!listed.has(key)) stored.delete(key);
+      publishItems();
     },
     async tick() {
       cooldownTicks -= 1;

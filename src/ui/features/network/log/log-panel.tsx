@@ -1,15 +1,6 @@
 /** The event log: connects the feed to the source, and decides when the list holds still. */
 
-import {
-  batch,
-  createEffect,
-  createMemo,
-  createSignal,
-  on,
-  onCleanup,
-  Show,
-  untrack,
-} from "solid-js";
+import { batch, createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { listSeenCards } from "../../../../app/activity/journeys.ts";
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
 import { listen, runEvery } from "../../../base/scoped.ts";
@@ -77,14 +68,7 @@ export const LogPanel = (props: PanelProps) => {
   listen(document, "visibilitychange", feed.invalidate);
   // A restarted nara has a new ledger.
   createEffect(on(() => source.view.me.lastStartAtMs, feed.invalidate, { defer: true }));
-  // The log holds what the nara has sent earlier, so it follows when a nara leaves the view.
-  createEffect((before: readonly string[]) => {
-    const present = new Set(source.view.neighbours.map(({ name }) => name));
-    const gone = before.filter((name) => !present.has(name));
-    if (gone.length > 0) untrack(() => feed.forget(new Set(gone)));
-    return [...present];
-  }, []);
-  createEffect(on(() => source.snapshotCount?.(), feed.invalidate, { defer: true }));
+  createEffect(on(() => source.snapshotCount?.(), feed.reset, { defer: true }));
   runEvery(tickMs, () => document.hidden || feed.tick());
 
   // An item unfolds in place if its row was clicked. If it was selected elsewhere, it may be far

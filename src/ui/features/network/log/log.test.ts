@@ -125,18 +125,19 @@ describe("the feed", () => {
     expect(log.lines().map((line) => line.includes("unprompted"))).toEqual([false, false, true]);
   });
 
-  test("drops the items of a nara that has left the view, even while the list is held", async () => {
+  test("a reset removes what the nara no longer sends from a held list, and adds nothing", async () => {
     const log = await openLog([social(1, "eve"), social(2)]);
     log.drop(social(3, "eve"), "invalid_signature");
     await log.feed.tick();
     log.store(social(4, "eve"));
+    log.store(social(5));
     log.isHeld = true;
-    log.feed.forget(new Set(["eve"]));
-    expect(log.times()).toEqual([2]);
     log.ledger.removeNaras(["eve"]);
+    await log.feed.reset();
+    expect(log.times()).toEqual([2]);
     log.isHeld = false;
     await log.settle();
-    expect(log.times()).toEqual([2]);
+    expect(log.times()).toEqual([5, 2]);
   });
 
   test("merges the trace into the history by time, and removes what is forgotten", async () => {

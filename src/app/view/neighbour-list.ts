@@ -1,0 +1,162 @@
+/**
+ * Provides the view `neighbours`: the known naras of the village. The directory has already given
+ * each neighbour its appearance. The nara cache adds sleepers:
+ *
+ * | who knows the naras that are away | the list also has |
+ * |---|---|
+ * | `residents` | nobody |
+ * | `device` | the people that this device has seen within a week |
+ * | `offline` | these, and the residents, which are presumably still online |
+ */
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { browserBadge } from "../../nara/identity/flair.ts";
+import type { Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { type ApiOf, builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
+import { historyService } from "../../nara/services/history/history.ts";
+import { presenceService } from "../../nara/services/presence/presence.ts";
+import { socialService } from "../../nara/services/social/social.ts";
+import { appPorts } from "../base/app-ports.ts";
+import { characterName, findCharacter } from "../base/characters.ts";
+import { directMail } from "../base/direct-mail.ts";
+import { type CachedNara, isRecent } from "../services/cached-naras.ts";
+import { connectivityService } from "../services/connectivity.ts";
+import { naraCacheService } from "../services/nara-cache.ts";
+import { challenge } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
+import { absentNeighbour, isPersonalityKnown } from "./absent-neighbour.ts";
+import type { NeighbourView } from "./view.ts";
+import { isCutOff } from "./view-parts.ts";
+
+export const villageNeeds = {
+  cache: naraCacheService,
+  connectivity: connectivityService,
+  history: historyService,
+  ports: appPorts,
+  presence: presenceService,
+  social: socialService,
+};
+type VillageNeeds = { [Key in keyof typeof villageNeeds]: ApiOf<(typeof villageNeeds)[Key]> };
+
+export const neighbourListService = builtInService({
+  name: "neighbour-list",
+  needs: villageNeeds,
+  setup(nara, needs) {
+    const { start, names, entryOf } = followVillage(nara, needs, (name) =>
+      nara.patchView(() => ({ neighbours: new Map([[name, entryOf(name) ?? null]]) })),
+    );
+    return {
+      start,
+      views: { neighbours: () => [...new Set(names())].flatMap((name) => entryOf(name) ?? []) },
+    };
+  },
+});
+
+interface Village {
+  start(): void;
+  /** The cached naras that count here. In a website village, none does. */
+  readonly records: ReadonlyMap<string, CachedNara>;
+  /** Returns the names that may have an entry, some of them twice. */
+  names(): readonly string[];
+  entryOf(name: string): NeighbourView | undefined;
+}
+
+/** @param onChange is called with each name whose entry may have changed */
+export function followVillage(
+  nara: ServiceContext,
+  needs: VillageNeeds,
+  onChange: (name: string) => void,
+): Village {
+  const { cache, connectivity, history, ports, presence, social } = needs;
+  const { keyring, mesh } = nara;
+  const records = ports.isOnWebsite ? new Map<string, never>() : cache.records;
+  let source: "residents" | "device" | "offline" = "device";
+  let residents = mesh.bootstrapPeers();
+
+  const entryOf = (name: string): NeighbourView | undefined => {
+    const [neighbour, record] = [presence.neighbour(name), records.get(name)];
+    if (neighbour !== undefined) return neighbourView(nara, needs, neighbour, record);
+    if (record === undefined || source === "residents" || !isPersonalityKnown(record)) return;
+    const absent = { ...absentNeighbour, ...record };
+    if (record.character === undefined) {
+      const isPerson = record.flair === browserBadge;
+      return isPerson && isRecent(record, msOf(nara.clock.nowNs())) ? absent : undefined;
+    }
+    const nickname = characterName(record.character);
+    return source === "offline" ? { ...absent, nickname, online: "ONLINE" } : undefined;
+  };
+
+  const updateSource = (): void => {
+    const before = source;
+    if (cache.isVillageListed()) source = "residents";
+    else if (isCutOff({ plaza: nara.plaza.state(), mesh: connectivity.views.mesh() }))
+      source = "offline";
+    else source = "device";
+    if (source !== before) for (const name of records.keys()) onChange(name);
+  };
+
+  presence.onNeighbourChange(({ after }) => onChange(after.name));
+  presence.onNeighbourForgotten(onChange);
+  social.onUserTeased(onChange);
+  keyring.onConflict(({ name }) => onChange(name));
+  cache.onChange(onChange);
+  nara.plaza.onChange(updateSource);
+  history.onProgress(updateSource);
+  mesh.onChange(() => {
+    updateSource();
+    if (mesh.bootstrapPeers() === residents) return;
+    // A restarted server may have a new list of residents. A resident's nickname depends on its
+    // position in that list, so resend both the old and the new ones.
+    for (const { name } of [...residents, ...mesh.bootstrapPeers()]) onChange(name);
+    residents = mesh.bootstrapPeers();
+  });
+
+  return {
+    start: updateSource,
+    records,
+    names: () => [...presence.neighbours().map(({ name }) => name), ...records.keys()],
+    entryOf,
+  };
+}
+
+function neighbourView(
+  nara: ServiceContext,
+  { presence: { own }, social }: VillageNeeds,
+  neighbour: Neighbour,
+  record: CachedNara | undefined,
+): NeighbourView {
+  const { keyring, mesh, trust } = nara;
+  const { name, status, life, greetedMe } = neighbour;
+  const isBootstrapPeer = trust.tierOf(name) === "bootstrap";
+  // The server assigns the characters, so until it has responded only the cache knows them.
+  const cached = record?.publicKey === status.publicKey ? record.character : undefined;
+  const character = (isBootstrapPeer && findCharacter(mesh.bootstrapPeers(), name)) || cached;
+  return {
+    name,
+    nickname: character === undefined ? status.nickname : characterName(character),
+    character,
+    id: status.id,
+    aura: status.aura,
+    personality: status.personality,
+    flair: status.flair,
+    barrio: own.barrioOf(neighbour),
+    trend: status.trend,
+    trendEmoji: status.trendEmoji,
+    buzz: status.buzz,
+    chattiness: status.chattiness,
+    publicKey: status.publicKey,
+    online: life.online,
+    lastSeenAtMs: life.lastSeenS * 1000,
+    firstSeenAtMs: life.startTimeS * 1000,
+    lastRestartAtMs: life.lastRestartS * 1000,
+    restarts: life.restarts,
+    version: status.version,
+    memoryMode: status.memoryMode,
+    greetedMe,
+    supports: {
+      games: nara.supportOf(name, challenge),
+      friends: nara.supportOf(name, directMail),
+    },
+    userMayTeaseAtMs: social.userMayTeaseAtMs(name),
+    isBootstrapPeer,
+    keyConflicts: keyring.conflictsOf(name),
+  };
+}
