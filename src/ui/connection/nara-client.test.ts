@@ -181,18 +181,6 @@ test("the page learns that the stored soul cannot be read", () => {
   expect(client.host()).toEqual(state);
 });
 
-test("neighbours are shown with their cached appearance", () => {
-  const host = createQuietHost();
-  const client = createNaraClient(
-    host,
-    { client: clientTexts, errors },
-    asShownName,
-    ({ neighbours }) => neighbours.map((neighbour) => ({ ...neighbour, id: "known" })),
-  );
-  host.say(alive("first"));
-  expect(client.view.neighbours.map(({ id }) => id)).toEqual(["known", "known", "known"]);
-});
-
 test("a list without ids in the view can shrink", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);

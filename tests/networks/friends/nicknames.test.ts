@@ -4,6 +4,8 @@ import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import { naraCacheService } from "../../../src/app/services/nara-cache.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
+import { pageNeighboursService } from "../../../src/app/view/page-neighbours.ts";
+import { withDelta } from "../../../src/app/view/view-parts.ts";
 import { showNotifications } from "../../../src/worker/service-worker/notifications.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
 
@@ -40,7 +42,7 @@ async function startFriends() {
     );
     return title.replace(/\p{Cf}/gu, "");
   };
-  return { ...network, ana, ben, anaKey, benKey, openAna, titleOfPush };
+  return { ...network, ana, ben, anaKey, benKey, deviceStore, openAna, titleOfPush };
 }
 
 test("a friend has the last nickname that has arrived, by whichever way", {
@@ -98,6 +100,28 @@ test("a friend has the last nickname that has arrived, by whichever way", {
       ],
     },
   );
+});
+
+test("only a page lists a friend whom the village has forgotten, unless it is blocked or removed", async () => {
+  const { open, close, done, clock, benKey, ...first } = await startFriends();
+  await close(first.ben);
+  await close(first.ana);
+  await clock.pass({ hours: 8 * 24 });
+  const program = await first.openAna();
+  expect(program.view().neighbours).toEqual([]);
+  await close(program);
+
+  const { deviceStore } = first;
+  const page = await open("ana", { deviceStore, services: [pageNeighboursService] });
+  const ben = { publicKey: benKey, nickname: "Ben", online: "OFFLINE" };
+  for (const reason of ["blocked", undefined] as const) {
+    page.runtime.apiOf(naraCacheService).setRemoval({ name: "ben", key: benKey }, reason);
+    expect(page.view().neighbours).toMatchObject(reason ? [] : [ben]);
+  }
+  let shown = page.view();
+  page.watch((delta) => (shown = withDelta(shown, delta)));
+  await done(page.removeFriend(benKey));
+  expect(shown.neighbours).toEqual([]);
 });
 
 test("a notification names nobody who is blocked or deleted, with or without a key", async () => {

@@ -60,6 +60,13 @@ test("without residents, a person whom this device has met sleeps here for a wee
   expect((await open()).view().neighbours).toEqual([]);
 });
 
+test("a program lists the same sleepers as a page", async () => {
+  const { clock, join, deviceStore, seen } = await meetAmongPeers();
+  const program = join("ana", { deviceStore });
+  await clock.pass({ ms: 1 });
+  expect(program.view().neighbours).toMatchObject([{ publicKey: seen.publicKey, nickname: "Ben" }]);
+});
+
 test("a neighbour has its cached appearance before its newspaper arrives", async () => {
   const { clock, open, joinAsBen, seen } = await meetAmongPeers();
   const page = await open();
