@@ -124,7 +124,7 @@ const naraFilesForPages = sources(
   "nara/web-api/quips.ts",
   "app/activity/(?:activity|journeys).ts",
   "app/view/(?:absent-neighbour|album-items|view-parts).ts",
-  "app/base/(?:characters|regulars|rounding).ts",
+  "app/base/(?:appearance-schema|characters|regulars|rounding).ts",
   "app/services/dreams/places.ts",
   "app/services/friends/letter-limit.ts",
   "app/services/recall/event-filter.ts",

@@ -1,14 +1,15 @@
 /** What a page receives from its nara, as the host (worker/host/host.ts) passes it on. */
 import type { AppNara } from "../../src/app/app-nara.ts";
+import { pageCacheService } from "../../src/app/device/page-cache.ts";
 import { gateService } from "../../src/app/services/gate.ts";
-import { sleepersService } from "../../src/app/view/sleepers.ts";
+import { pageNeighboursService } from "../../src/app/view/page-neighbours.ts";
 import { type TraceBatch, watchTrace } from "../../src/app/view/trace-view.ts";
 import { withDelta } from "../../src/app/view/view-parts.ts";
 import type { Clock } from "../../src/nara/base/ports.ts";
 import { ok } from "../../src/nara/base/result.ts";
 
 /** The services that a browser adds to fill its list of neighbours. */
-export const pageServices = [sleepersService];
+export const pageServices = [pageCacheService, pageNeighboursService];
 
 export function openPageFeed(nara: AppNara, clock: Clock) {
   const gate = nara.runtime.apiOf(gateService);

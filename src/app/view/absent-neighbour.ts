@@ -1,7 +1,12 @@
 /** What the worker and the page both know about neighbours that have not described themselves. */
-import { browserBadge } from "../../nara/identity/flair.ts";
 import type { FriendProfile } from "../services/friends/current-card.ts";
 import type { NaraAppearance, NeighbourView } from "./view.ts";
+
+/**
+ * The emoji in the flair of a nara that runs in a browser (docs/reference/differences.md,
+ * Extensions).
+ */
+export const browserBadge = "🪟";
 
 /** The default values for a nara that is not among the nara's neighbours. */
 export const absentNeighbour: Omit<

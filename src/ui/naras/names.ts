@@ -4,6 +4,7 @@
  */
 
 import { createMemo } from "solid-js";
+import { browserBadge } from "../../app/view/absent-neighbour.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import { hasWords } from "../../nara/codec/written-text.ts";
@@ -59,12 +60,6 @@ export interface NaraNames {
 export interface KnownNara extends NamedNara {
   readonly kind: NaraKind;
 }
-
-/**
- * The emoji in the flair of a nara that runs in a browser (docs/reference/differences.md,
- * Extensions).
- */
-export const browserBadge = "🪟";
 
 /**
  * Returns whether the page should say that a nara acted without its user (`isOwnIdea`). Residents

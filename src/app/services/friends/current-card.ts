@@ -10,11 +10,13 @@
  */
 import type { CachedNara } from "../cached-naras.ts";
 import { type Conversations, latestOf } from "./conversations.ts";
-import type { FriendView } from "./friends-view.ts";
 import type { NaraCard } from "./mail.ts";
 import type { RemoteFriend } from "./remote-friends.ts";
 
-export type FriendProfile = NaraCard & Pick<FriendView, "elsewhere" | "hat">;
+export interface FriendProfile extends NaraCard {
+  readonly elsewhere: "awake" | "asleep" | null;
+  readonly hat?: RemoteFriend["hat"] | undefined;
+}
 
 export function currentCard(
   card: NaraCard,

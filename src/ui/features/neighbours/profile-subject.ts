@@ -2,15 +2,19 @@
  * Finds out whom a profile is about. A shared link can lead to the user's own nara, a neighbour, a
  * friend, or a nara that only the server knows.
  */
+
 import { createEffect, createResource } from "solid-js";
-import { asNeighbour, isPersonalityKnown } from "../../../app/view/absent-neighbour.ts";
+import {
+  asNeighbour,
+  browserBadge,
+  isPersonalityKnown,
+} from "../../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { findBlocked, relationTo, subjectOf, useSubject } from "../../contacts/friend-names.ts";
 import { withCharacter } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { browserBadge } from "../../naras/names.ts";
 import { iframePathOf } from "../../navigation/embedding.ts";
 
 export type ProfileSubject = ReturnType<typeof createProfileSubject>;
