@@ -9,6 +9,7 @@ import { hpke } from "../../src/app/base/hpke.ts";
 import { noServer } from "../../src/app/base/server-api.ts";
 import { friendsService } from "../../src/app/services/friends/friends.ts";
 import { notificationsService } from "../../src/app/services/notifications.ts";
+import { removalsService } from "../../src/app/services/removals.ts";
 import { deviceSyncService } from "../../src/app/services/user-data/device-sync.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { userDataService } from "../../src/app/user-data/user-data.ts";
@@ -46,12 +47,37 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     ...members,
     identity: { soul },
     drops: { count: log.warn },
-    keyring: { keyOf: (name: string) => neighbour(name)?.publicKey },
+    keyring: {
+      keyOf: (name: string) => neighbour(name)?.publicKey,
+      names: () => [...nara.village().neighbours.keys()],
+      onKeyPinned() {},
+    },
+    directory: { offerAppearance() {} },
+    ledger: { onAdd() {} },
+    onEvent() {},
+    mesh: { bootstrapPeers: () => [] },
     neighbourStore: { get: () => undefined },
     lives: { lifeOf: () => ({ online: "ONLINE" }) },
   } as unknown as ServiceContext;
 
-  const feed = { addSource: () => () => {}, hideBlocked() {} };
+  const feed = { addSource: () => () => {} };
+  // Nobody is blocked or deleted during a load test, and nothing is shown.
+  const cache = {
+    records: new Map(),
+    removals: new Map(),
+    async load() {},
+    retain() {},
+    removalOf() {},
+    setRemoval() {},
+    onChange() {},
+    onRemoval: () => () => {},
+  };
+  const gate = {
+    standingOf: () => "friend",
+    validateRecipient() {},
+    useContacts() {},
+    onChange() {},
+  };
   const presence = {
     own: { aura: () => ({ primary: "#336699", secondary: "#996633" }) },
     onNeighbourChange: () => () => {},
@@ -59,12 +85,15 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   const ports = provideAppPorts({ device, server }).setup(context, {} as never);
   const userData = userDataService.setup(context, { ports } as never);
   const sync = deviceSyncService.setup(context, { ports, userData } as never);
+  const removals = removalsService.setup(context, { ports, cache } as never);
+  const needs = { feed, ports, userData, presence, sync, hpke, cache, gate, removals };
   const running = [
     sync,
-    friendsService.setup(context, { feed, ports, userData, presence, sync, hpke } as never),
+    friendsService.setup(context, needs as never),
     notificationsService.setup(context, { ports, userData } as never),
   ];
   for (const service of running) await service.start?.();
+  removals.start();
   return {
     publicKey,
     commands: asMethods(checkedCommands(running, () => false)) as LoadUser["commands"],

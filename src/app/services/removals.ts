@@ -58,15 +58,12 @@ export const removalsService = builtInService({
     /** The fingerprints of each nara whose check is current or under way, by `idOf`. */
     const checked = new Map<string, readonly string[]>();
     const mentioned = new BoundedMap<string, true>(maxMentioned);
+    const withKey = (name: string): KnownNara => ({ name, key: keyring.keyOf(name) });
     const sources: (() => Iterable<KnownNara>)[] = [
       () => [...cache.records.values()].map(({ name, publicKey }) => ({ name, key: publicKey })),
       // Blocked naras are checked even if nothing else is left of them, so that an unblock is noticed.
       () => [...cache.removals.values()].filter(({ reason }) => reason === "blocked"),
-      () =>
-        [...keyring.names(), ...mentioned.keys()].map((name) => ({
-          name,
-          key: keyring.keyOf(name),
-        })),
+      () => [...keyring.names(), ...mentioned.keys()].map(withKey),
     ];
     let nextCheckAtMs = 0;
 
@@ -153,11 +150,11 @@ export const removalsService = builtInService({
         subscriptions = [
           ports.server.onStateChange(() => recheck("all")),
           ports.server.onRemovals(recheck),
-          nara.every(
-            () => recheckIntervalMs,
-            () => recheck("all"),
-          ),
         ];
+        nara.every(
+          () => recheckIntervalMs,
+          () => recheck("all"),
+        );
         // Stored events may already be on display, so the first check does not wait.
         void task.run();
       },

@@ -65,14 +65,13 @@ export function followDeletedFriends(
   };
 
   const onContactsChange = removals.addSource(listContacts);
-  for (const contacts of [friendships, profiles, blockedNaras, friendRequests])
+  // The mark may also come from another device, or from mail that has bounced.
+  for (const contacts of [friendships, profiles, blockedNaras, friendRequests, deletedFriends])
     userData.watch(contacts, (keys) => {
       onContactsChange();
       keys.forEach(applyDeletion);
     });
   cache.onRemoval(({ key }) => key !== undefined && applyDeletion(key));
-  // The mark may come from another device, or from mail that has bounced.
-  userData.watch(deletedFriends, (keys) => keys.forEach(applyDeletion));
 
   return {
     /** A deleted nara can return with its soul once the tombstone has expired. */
