@@ -102,11 +102,9 @@ test("a friend has the last nickname that has arrived, by whichever way", {
   );
 });
 
-test("only a page lists a friend whom the village has forgotten, unless it is blocked or removed", async () => {
-  const { open, close, done, clock, benKey, ...first } = await startFriends();
-  await close(first.ben);
-  await close(first.ana);
-  await clock.pass({ hours: 8 * 24 });
+test("only a page lists a friend whom no neighbour knows, unless it is blocked or removed", async () => {
+  const { open, close, done, benKey, ...first } = await startFriends();
+  for (const nara of [first.ben, first.ana, ...first.residents]) await close(nara);
   const program = await first.openAna();
   expect(program.view().neighbours).toEqual([]);
   await close(program);
