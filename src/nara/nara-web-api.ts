@@ -15,7 +15,8 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const stash = runtime.apiOf(stashService);
   const presence = runtime.apiOf(presenceService);
   const { neighbour, neighbours } = presence;
-  const state = { ledger, projections, lives, neighbour, neighbours, journeys: postcards.home };
+  const [journeys, status] = [postcards.home, () => presence.own.status()];
+  const state = { ledger, projections, lives, neighbour, neighbours, journeys, status };
   const isRemoved = (name: string): boolean =>
     runtime.isBlocked(name) || (ports.erasures?.has(name) ?? false);
   const deps: WebApiDeps = {
@@ -26,7 +27,6 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
     keyring,
     ...(ports.isBlocked ? withoutRemoved(state, isRemoved) : state),
     tierOf: runtime.trust.tierOf,
-    status: () => presence.own.status(),
     life: () => presence.own.life(),
     barrio: () => presence.own.barrio(),
     barrioOf: (neighbour) => presence.own.barrioOf(neighbour),

@@ -205,7 +205,7 @@ async function startComponents(
     : undefined;
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
-  const appearances = createAppearanceLookUps({ rows, clock, bus, assignments, blocklist });
+  const appearances = createAppearanceLookUps({ ...shared, assignments });
   const recentGuests = openRecentGuests(shared);
   atStop(recentGuests.stop);
   const otherRelays = createClusterRelays(shared);

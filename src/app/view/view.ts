@@ -174,7 +174,7 @@ export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattines
 
 /**
  * A nara's latest action, which websites that embed the nara animate and describe. User-chosen text
- * must not reach those websites, so the `target` of a tease is "" unless it is a generated name.
+ * must not reach those websites, so the `target` of a tease is "" unless the gate admits it.
  */
 export type LastAction = { readonly atMs: number } & (
   | { readonly action: "hey-there" | "chau" | "wave" }

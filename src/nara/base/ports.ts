@@ -449,8 +449,8 @@ export interface MeshTransport {
   /** Returns this nara's bootstrap peers. Absent if it has none. */
   readonly bootstrapPeers?: () => readonly BootstrapPeer[];
   /**
-   * Returns false only for a nara that is certainly no client of this nara's server. Present only
-   * for the residents of a server.
+   * Returns false only for a resident, and for what passes for a Go nara on an external broker.
+   * Present only for the residents of a server.
    */
   readonly mayBeVisitor?: (name: string) => boolean;
   /**

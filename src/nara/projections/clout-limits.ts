@@ -5,7 +5,7 @@
  * | where | believed in full |
  * |---|---|
  * | on a server's own plaza | the residents. Any client can pose as a Go nara there |
- * | with residents on an external broker | the residents, and the trusted naras that the relay hears through that broker |
+ * | with residents on an external broker | the residents, and the trusted Go naras that the relay last heard through that broker |
  * | among equal peers | the trusted naras |
  *
  * | source | the events | count for |
@@ -15,7 +15,9 @@
  * | `strangers` | are all others | at most a point either way |
  *
  * Invariants:
- * 1. Where there are residents, no visitor is believed in full, whatever its tier.
+ * 1. Where there are residents, no visitor is believed in full, whatever its tier. On a shared
+ *    broker, that includes the visitors of other servers, but not a script that poses as a Go nara
+ *    there: nothing tells it from a real one.
  * 2. So all visitors together move another nara's clout by at most a point, and each its own by at
  *    most its allowance. Time online changes neither bound, and the allowance grows gradually.
  * 3. A limit applies to a sum, so neither the events' dates nor their order of arrival can evade it.

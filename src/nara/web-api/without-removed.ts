@@ -1,17 +1,20 @@
 /** Gives the routes of a resident's web API a world without the naras that its server has removed. */
 
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
+import { founderOf } from "../identity/appearance.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
+import type { NaraStatus } from "../neighbours/status.ts";
 import type { TeasePartner } from "../projections/projections.ts";
 import { hopsOf } from "../services/postcards/signature-chain.ts";
 import type { WebApiDeps } from "./route.ts";
 
 type ShownState = Pick<
   WebApiDeps,
-  "ledger" | "lives" | "projections" | "neighbour" | "neighbours" | "journeys"
+  "ledger" | "lives" | "projections" | "neighbour" | "neighbours" | "journeys" | "status"
 >;
 
 export function withoutRemoved(
-  { ledger, lives, projections, neighbour, neighbours, journeys }: ShownState,
+  { ledger, lives, projections, neighbour, neighbours, journeys, status }: ShownState,
   isRemoved: (name: string) => boolean,
 ): ShownState {
   const { clout, teases } = projections;
@@ -22,9 +25,15 @@ export function withoutRemoved(
     partner && isRemoved(partner.name) ? undefined : partner;
   /** A removed nara gets the response for a name that nobody has. */
   const masked = (name: string): string => (isRemoved(name) ? "" : name);
+  /** A trend is named after its founder. */
+  const shownStatus = (own: NaraStatus): NaraStatus =>
+    own.trend && isRemoved(founderOf(own.trend)) ? { ...own, trend: "", trendEmoji: "" } : own;
+  const shownNeighbour = (one: Neighbour | undefined): Neighbour[] =>
+    one && !isRemoved(one.name) ? [{ ...one, status: shownStatus(one.status) }] : [];
   return {
-    neighbour: (name) => neighbour(masked(name)),
-    neighbours: () => neighbours().filter(({ name }) => !isRemoved(name)),
+    status: () => shownStatus(status()),
+    neighbour: (name) => shownNeighbour(neighbour(name))[0],
+    neighbours: () => neighbours().flatMap(shownNeighbour),
     journeys: () => journeys().filter((card) => !hopsOf(card).some((hop) => isRemoved(hop.nara))),
     ledger: {
       ...ledger,

@@ -56,7 +56,7 @@ export async function filterHearsay(
           guard.isMisstated({ name: Name, publicKey: PublicKey, id: ID, meshIp: MeshIP }),
       );
     case topicPatterns.ledgerResponse:
-      return removeEntries(payload, events, ({ Actor }) => guard.isOnBroker(Actor));
+      return removeEntries(payload, events, ({ Actor }) => guard.isOnBroker(Actor) === true);
     default:
       return ok(payload);
   }

@@ -36,8 +36,8 @@ export interface IdentityGuard {
   isMisstated(claim: StatedIdentity): Promise<boolean>;
   /** Returns the address in the latest signed message of a nara, if one has been heard. */
   addressOf(name: string): string | undefined;
-  /** Returns whether a nara was last heard on the external broker. */
-  isOnBroker(name: string): boolean;
+  /** Returns whether a nara was last heard on the external broker, or undefined if it was not heard. */
+  isOnBroker(name: string): boolean | undefined;
   forget(erased: ErasedNaras): void;
 }
 
@@ -85,7 +85,10 @@ export function createIdentityGuard(
    * silence a nara by reserving its id first. Only the channels of Go naras therefore reserve one.
    */
   const namesById = new LRUCache<string, string>(expiry);
-  const isOnBroker = (name: string): boolean => bindings.peek(name)?.channel?.origin === "broker";
+  const isOnBroker = (name: string): boolean | undefined => {
+    const channel = bindings.peek(name)?.channel;
+    return channel && channel.origin === "broker";
+  };
 
   /** Resolves with undefined if the name is free. Another key may mean that it has a new owner. */
   const findOwner = async ({ name, publicKey }: StatedIdentity): Promise<Binding | undefined> => {

@@ -58,8 +58,11 @@ export interface RelayPlaza extends Plaza {
   readonly lastWills: LastWills;
   /** Returns the unauthenticated name of each client, or undefined for a client without one. */
   clientNames(): readonly (string | undefined)[];
-  /** Returns whether a nara's latest signed message came from another client of the external broker. */
-  isOnBroker(name: string): boolean;
+  /**
+   * Returns whether a nara's latest signed message came from another client of the external broker,
+   * or undefined if none has been heard.
+   */
+  isOnBroker(name: string): boolean | undefined;
   /** Returns why the plaza is unavailable, or undefined if it is available. */
   outageReason(): string | undefined;
   forget(erased: ErasedNaras): void;
@@ -328,7 +331,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     admit,
     lastWills,
     clientNames: () => [...clients.values()].map(({ name }) => name),
-    isOnBroker: (name) => identities?.isOnBroker(name) ?? false,
+    isOnBroker: (name) => identities?.isOnBroker(name),
     outageReason,
     forget: (erased) => identities?.forget(erased),
     flush,

@@ -25,7 +25,7 @@ export interface RemovalsDeps {
   readonly blocklist: Pick<ServerBlocklist, "naras" | "onChange">;
   readonly erasures: {
     hasFingerprint(fingerprint: string): boolean;
-    onErased(listener: (fingerprints: readonly string[]) => void): Cancel;
+    onChange(listener: (fingerprints: readonly string[]) => void): Cancel;
   };
 }
 
@@ -64,7 +64,7 @@ export function openRemovals({ clock, blocklist, erasures }: RemovalsDeps): Remo
   };
 
   const subscriptions = [
-    erasures.onErased(announce),
+    erasures.onChange(announce),
     blocklist.onChange(() => {
       const before = blocked;
       blocked = readBlocked();

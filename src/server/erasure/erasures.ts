@@ -35,8 +35,8 @@ export interface Erasures extends NaraSet, ErasedNaras {
   readonly store: Store;
   /** Returns whether the name or key with this fingerprint (app/base/removals.ts) is erased. */
   hasFingerprint(fingerprint: string): boolean;
-  /** Like `onChange`, with the fingerprints of the new tombstones. */
-  onErased(listener: (fingerprints: readonly string[]) => void): Cancel;
+  /** The listener gets the fingerprints of the new tombstones. */
+  onChange(listener: (fingerprints: readonly string[]) => void): Cancel;
   /** Erases a nara, and charges its tombstones to `quota`. */
   erase(nara: ErasureTarget, quota?: DailyQuota): Promise<EraseResult>;
   /**
@@ -130,7 +130,6 @@ export async function openErasures(deps: ErasuresDeps): Promise<Erasures> {
       erased.hasName(name) || (publicKey !== undefined && erased.hasKey(publicKey)),
     hasFingerprint: (fingerprint) => fingerprints.has(fingerprint),
     onChange: changes.add,
-    onErased: changes.add,
     store: createFilteredStore(store, tombstones),
     erase: (nara, quota) => eraseNara(deps, nara, quota),
     complete: (nara) => deleteOwnEntries(store, nara, erased),

@@ -170,7 +170,7 @@ test.each(["name", "key"])("a nara whose %s is blocked is unknown to every looku
   const blocklist = { hasNara: (...any: string[]) => any.some((entry) => blocked.has(entry)) };
   const known = createAppearanceLookUps({ ...depsWith(newStore()), blocklist });
   const village = known.serveVillage(1, []);
-  village.add(network.join("alice"));
+  village.add(network.join("alice", { isBlocked: blocklist.hasNara }));
   const [bob, otter] = [network.join("bob"), network.join("calm-otter-123")];
   await network.clock.advance(600_000);
   await Promise.all([bob.tease(otter.name), network.clock.advance(10_000)]);
@@ -274,3 +274,52 @@ test("a tease is no last action while its target is blocked", async () => {
   blocked = "nobody";
   expect((await known.find("carol"))?.lastAction).toMatchObject({ target: target.name });
 });
+
+test.each(["live", "stored"])(
+  "a website gets only what the gate admits of a %s nara",
+  async (state) => {
+    const network = createNetwork();
+    const [blocked, erased] = [new Set<string>(), new Set<string | undefined>()];
+    const known = createAppearanceLookUps({
+      ...depsWith(newStore()),
+      blocklist: { hasNara: (...any) => any.some((entry) => blocked.has(entry)) },
+      erasures: { has: (...any) => any.some((entry) => erased.has(entry)) },
+    });
+    const [alice, otter] = [network.join("alice"), network.join("calm-otter-123")];
+    network.join("carol");
+    await network.clock.advance(60_000);
+    const { neighbour } = alice;
+    /** Carol follows a trend, and has put text wherever she can. */
+    const findWith = async (trend: string) => {
+      const village = known.serveVillage(1, []);
+      village.add(alice);
+      const met = neighbour("carol")!;
+      const status = { ...met.status, trend, flair: "Click me🔥", trendEmoji: "Click me🎉" };
+      vi.spyOn(alice, "neighbour").mockImplementation((name) =>
+        name === "carol" ? { ...met, status } : neighbour(name),
+      );
+      await village.write();
+      if (state === "stored") village.stop();
+      const found = await known.find("carol");
+      // The app applies its own gate.
+      expect(await known.lookUp("carol")).toMatchObject({ trend });
+      village.stop();
+      return found;
+    };
+    const trend = `${otter.name}-style`;
+    expect(await findWith(trend)).toMatchObject({
+      name: "carol",
+      trend,
+      flair: "🔥",
+      trendEmoji: "🎉",
+    });
+    const withoutTrend = { name: "carol", trend: "" };
+    expect(await findWith("click-me-style")).toMatchObject(withoutTrend);
+    for (const removed of [blocked, erased])
+      for (const entry of [otter.name, otter.status().publicKey]) {
+        removed.add(entry);
+        expect(await findWith(trend)).toMatchObject(withoutTrend);
+        removed.clear();
+      }
+  },
+);

@@ -5,27 +5,29 @@
  * be drawn while it is offline.
  */
 
-import { emojiIn } from "../../app/gate/fields.ts";
+import { createGate } from "../../app/gate/gate.ts";
+import type { Ties } from "../../app/gate/standing.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type {
   BootstrapPeer,
   Clock,
+  ErasedNaras,
   FindAppearances,
   KnownAppearance,
 } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { founderOf } from "../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { dayOf } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import type { NameRow } from "../store/name-row.ts";
 import type { NameRows } from "../store/name-rows.ts";
 import { encodeJson } from "../store/store.ts";
 import type { VillageAssignments } from "../villages/villages.ts";
-import { createResidentKnowledge, withEarlierAppearance } from "./resident-knowledge.ts";
+import { createResidentKnowledge, type KnownNara } from "./resident-knowledge.ts";
 
 export type AppearanceLookUps = ReturnType<typeof createAppearanceLookUps>;
 
@@ -35,11 +37,12 @@ export interface AppearanceLookUpsDeps {
   readonly bus: Bus;
   readonly assignments: Pick<VillageAssignments, "assignedVillageOf">;
   readonly blocklist: Pick<Blocklist, "hasNara">;
+  readonly erasures?: Pick<ErasedNaras, "has">;
 }
 
 /**
- * Returns the bus subject for lookups in a village. A request is a name, and the response is an
- * `EmbeddedNara` or null, as JSON.
+ * Returns the bus subject for lookups in a village. A request is a name, and the response is a
+ * `KnownNara` or null, as JSON.
  */
 const subjectOf = (village: number): string => `looks in ${village}`;
 const lookUpTimeoutMs = 2000;
@@ -47,39 +50,39 @@ const lookUpTimeoutMs = 2000;
 export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
   const { rows, bus, blocklist } = deps;
 
-  const lookUp = async (name: string): Promise<EmbeddedNara | undefined> => {
+  const lookUp = async (name: string) => {
     if (!isValidPeerName(name) || blocklist.hasNara(name)) return undefined;
     const village = await villageOf(deps, name);
     const response = await bus.request(subjectOf(village), utf8(name), lookUpTimeoutMs);
     // The response needs no validation, because only trusted servers of the cluster are on the bus.
-    const known: EmbeddedNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
-    const isComplete = known?.aura.primary && known.id;
-    const stored = isComplete ? undefined : describeStored(name, await rows.read(name));
-    const nara = known && stored ? withEarlierAppearance(known, stored) : (known ?? stored);
-    if (nara === undefined || blocklist.hasNara(nara.publicKey)) return undefined;
-    // To an embed, every nara is a stranger.
-    const shown = { ...nara, flair: emojiIn(nara.flair) };
-    return village === firstVillage ? shown : { ...shown, village };
+    const live: KnownNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
+    const known = await completeFromRow(rows, name, live?.presence ? live : undefined);
+    if (known === undefined || blocklist.hasNara(known.key)) return undefined;
+    const { key, appearance, presence = offline } = known;
+    const home = village === firstVillage ? {} : { village };
+    return { key, appearance, nara: { name, publicKey: key, ...appearance, ...presence, ...home } };
   };
 
   return {
     /**
      * Asks the residents of a nara's village about that nara, on whichever server they run. If they
      * are not running or have forgotten the nara, it is reported as offline, with its stored
-     * appearance. Returns undefined if the nara is unknown or blocked.
+     * appearance. Returns undefined if the nara is unknown or blocked. The result has passed no gate.
      *
      * @param name unvalidated input
      */
-    lookUp,
+    lookUp: async (name: string): Promise<EmbeddedNara | undefined> => (await lookUp(name))?.nara,
     /**
-     * Looks up a nara like `lookUp`, and stores its appearance with a longer term, because a website
-     * may embed the nara for years.
+     * Looks up a nara like `lookUp`, for other websites. Stores its appearance with a longer term,
+     * because a website may embed the nara for years.
      */
     async find(name: string): Promise<EmbeddedNara | undefined> {
-      const nara = await lookUp(name);
-      if (nara?.aura.primary)
-        void rows.storeSighting(name, { ...toStored(nara), reason: "embedded" });
-      return nara;
+      const found = await lookUp(name);
+      if (found === undefined) return undefined;
+      const { key, appearance, nara } = found;
+      if (appearance.aura.primary)
+        void rows.storeSighting(name, { key, appearance, reason: "embedded" });
+      return admitToWebsites(deps, nara);
     },
     /**
      * Serves the lookups for a village whose residents run on this server.
@@ -102,12 +105,16 @@ function serveVillage(
 
   /** A nara that the residents have forgotten, because it has expired or was erased, has none. */
   const findAppearance = async (name: string): Promise<KnownAppearance | undefined> => {
-    const publicKey = known.keyOf(name);
-    if (publicKey === undefined || blocklist.hasNara(name, publicKey)) return undefined;
-    const found = known.statusOf(name) ?? toStatus(await rows.read(name));
-    if (found?.publicKey !== publicKey) return undefined;
-    const { id, aura, personality, flair, nickname } = found;
-    return { name, publicKey, id, aura, personality, flair, nickname };
+    const live = known.describe(name);
+    if (live === undefined || blocklist.hasNara(name, live.key)) return undefined;
+    const {
+      key: publicKey,
+      appearance,
+      nickname,
+    } = (await completeFromRow(rows, name, live)) ?? live;
+    if (nickname === undefined && !appearance.aura.primary) return undefined;
+    const { id, aura, personality, flair } = appearance;
+    return { name, publicKey, id, aura, personality, flair, nickname: nickname ?? "" };
   };
   const findAppearances: FindAppearances = (names) =>
     Promise.all(names.map(findAppearance))
@@ -116,8 +123,8 @@ function serveVillage(
 
   const store = async (name: string): Promise<void> => {
     const nara = known.describe(name);
-    if (!nara?.aura.primary) return;
-    const sighting = { ...toStored(nara), nickname: known.statusOf(name)?.nickname };
+    if (!nara?.presence || !nara.appearance.aura.primary) return;
+    const sighting = { key: nara.key, appearance: nara.appearance, nickname: nara.nickname };
     const version = JSON.stringify([sighting, dayOf(msOf(clock.nowNs()))]);
     if (written.get(name) === version) return;
     // Skip a nara that is assigned to another village: whoever uses its name here is an impostor.
@@ -125,15 +132,8 @@ function serveVillage(
     if (await rows.storeSighting(name, { ...sighting, reason: "met" })) written.set(name, version);
   };
 
-  /** A blocked nara is also unknown as the target of a tease. */
-  const respond = (name: string): EmbeddedNara | undefined => {
-    const nara = known.describe(name);
-    const target = nara?.lastAction?.action === "tease" && nara.lastAction.target;
-    const isBlocked = target && blocklist.hasNara(target, known.keyOf(target) ?? "");
-    return nara && isBlocked ? { ...nara, lastAction: null } : nara;
-  };
   const subscription = bus.subscribe(subjectOf(village), async (name) =>
-    encodeJson(respond(fromUtf8(name)) ?? null),
+    encodeJson(known.describe(fromUtf8(name)) ?? null),
   );
 
   return {
@@ -152,18 +152,53 @@ function serveVillage(
 const villageOf = async ({ assignments }: AppearanceLookUpsDeps, name: string): Promise<number> =>
   (await assignments.assignedVillageOf(name)) ?? firstVillage;
 
-/** Omits the buzz, because it changes constantly. */
-function toStored(nara: EmbeddedNara) {
-  const { publicKey: key, id, aura, personality, flair, trend, trendEmoji, character } = nara;
-  return { key, appearance: { id, aura, personality, flair, trend, trendEmoji, character } };
+const offline = { buzz: 0, isOnline: false, lastAction: null };
+
+/**
+ * Fills in what the residents do not know from a nara's row, unless that has another key. The id
+ * determines the shape in which the nara is drawn.
+ */
+async function completeFromRow(
+  rows: NameRows,
+  name: string,
+  live: KnownNara | undefined,
+): Promise<KnownNara | undefined> {
+  if (live?.appearance.aura.primary && live.appearance.id) return live;
+  const { key = "", appearance, nickname } = await rows.read(name);
+  if (live === undefined || appearance === undefined || key !== live.key)
+    return live ?? (appearance && { key, appearance, nickname });
+  const { id, aura } = live.appearance;
+  return {
+    ...live,
+    appearance: { ...(aura.primary ? live.appearance : appearance), id: id || appearance.id },
+    nickname: live.nickname ?? nickname,
+  };
 }
 
-const toStatus = ({ key, appearance, nickname = "" }: NameRow) =>
-  appearance && { ...appearance, publicKey: key, nickname };
+/**
+ * Applies the gate with the policy `hidden`, because nobody moderates other people's websites. The
+ * nara itself stays named: the website has asked for it by that name.
+ */
+async function admitToWebsites(deps: AppearanceLookUpsDeps, nara: EmbeddedNara) {
+  const tease = nara.lastAction?.action === "tease" ? nara.lastAction : undefined;
+  const mentioned = [founderOf(nara.trend), tease?.target ?? ""].filter(isValidPeerName);
+  const ties = await Promise.all(mentioned.map((name) => readTies(deps, name)));
+  const gate = createGate({
+    policy: () => "hidden",
+    // Only the embedded nara is referred to by its key.
+    tiesOf: ({ name = "", key }) => (key === undefined && ties[mentioned.indexOf(name)]) || {},
+  });
+  const lastAction = tease ? (gate.admitItem(tease) ?? { ...tease, target: "" }) : nara.lastAction;
+  return { ...gate.admit(nara), name: nara.name, lastAction };
+}
 
-/** The store has no live state, so the nara is offline. */
-const describeStored = (
+/** Without its row, a nara's key is unknown, and may be a blocked one. */
+async function readTies(
+  { rows, blocklist, erasures }: AppearanceLookUpsDeps,
   name: string,
-  { key = "", appearance }: NameRow,
-): EmbeddedNara | undefined =>
-  appearance && { ...appearance, name, publicKey: key, buzz: 0, isOnline: false, lastAction: null };
+): Promise<Ties> {
+  const row = await rows.read(name).catch(ignoreStoreError);
+  if (row === undefined || blocklist.hasNara(name, row.key ?? name)) return { removal: "blocked" };
+  if (erasures?.has(name, row.key)) return { removal: "deleted" };
+  return { isResident: row.appearance?.character !== undefined };
+}

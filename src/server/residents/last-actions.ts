@@ -7,7 +7,6 @@ import type { BootstrapPeer } from "../../nara/base/ports.ts";
 import { factsOf } from "../../nara/events/event-facts.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
-import { isGeneratedName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 
 /**
@@ -51,14 +50,12 @@ function actionIn(event: SyncEvent, roster: readonly BootstrapPeer[]): LastActio
   // A tease can have any reason, but only the known reasons have a quip (a canned line of text).
   if (!hasQuips(reason)) return null;
   const quipIndex = chosenQuip(reason, target, actor);
-  // Hide a user-chosen target name, because it is unmoderated text that would appear on other
-  // people's websites.
   return {
     action,
     atMs,
     reason,
     quipIndex,
-    target: isGeneratedName(target) ? target : "",
+    target,
     targetCharacter: findCharacter(roster, target),
   };
 }

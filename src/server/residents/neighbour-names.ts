@@ -2,9 +2,6 @@
  * Reserves and renews the names of the residents' neighbours. This covers the Go naras whose
  * hey_there the server has missed: those that only gossip, and those that have been on an external
  * broker since before the server started or for longer than a reservation lasts.
- *
- * It also renews the names of the authors of service events, which residents may hold without persisting
- * them. If such a name passed to another key, the events would count as forgeries.
  */
 import pLimit from "p-limit";
 import * as v from "valibot";
@@ -32,8 +29,6 @@ export interface NeighbourNamesDeps {
 type Witness = Pick<Nara, "neighbours" | "runtime">;
 
 const intervalMs = 30_000;
-/** The authors can be thousands, so their names are renewed only once an hour. */
-const passesPerAuthorRenewal = 120;
 
 /**
  * Claims a name as soon as a resident has proof of it. A periodic pass renews the names, and repeats
@@ -68,23 +63,10 @@ export function claimNeighbourNames({ clock, names, broker }: NeighbourNamesDeps
     }
   }
 
-  /** Needs no quota, because it reserves no new name, and the ledger bounds the number of authors. */
-  function renewAuthors({ runtime: { ledger } }: Witness): void {
-    const events = ledger.ofKind("service");
-    const keys = new Map(events.map(({ payload }) => [payload.author, payload.public_key]));
-    if (queue.pendingCount >= limits.server.cacheEntries) return;
-    for (const [name, publicKey] of keys)
-      void queue(async () => {
-        if ((await names.ownerOf(name)) === publicKey)
-          await names.claim({ name, publicKey }, "server");
-      }).catch(ignoreStoreError);
-  }
-
   /** The residents know almost the same naras, so they take turns. */
   function runPass(turn: number): void {
     const resident = residents[turn % residents.length];
     if (resident !== undefined) claimAll(resident);
-    if (resident !== undefined && turn % passesPerAuthorRenewal === 0) renewAuthors(resident);
     cancelPass = clock.after(intervalMs, () => runPass(turn + 1));
   }
   let cancelPass = clock.after(intervalMs, () => runPass(0));

@@ -98,6 +98,8 @@ export interface ResidentState {
    * @param residents the residents that have started
    */
   write(residents: readonly SavedResident[]): Promise<void>;
+  /** Returns whether the last run believed a nara in full (projections/clout-limits.ts). */
+  wasBelieved(name: string, publicKey: string | undefined): boolean;
   /** Releases a name that a crash has left reserved, although its events are gone. */
   reviewName(name: string, row: NameRow): NameRow;
   /**
@@ -234,6 +236,8 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   /** The events that an earlier run has confirmed after its last write of the state. */
   let journalled: readonly SyncEvent[] = [];
 
+  const believedKeys = new Map<string, string>();
+
   const readSummaries = async () => {
     const { items, damaged } = await summaryList.read();
     if (damaged > 0) log("warn", `ignored corrupt summaries (${damaged})`);
@@ -245,6 +249,8 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       if (keys.some((key) => key.name === name && key.publicKey !== publicKey)) rekeyed.add(name);
     const nowMs = msOf(clock.nowNs());
     const valid = entries.filter(({ name }) => !rekeyed.has(name));
+    for (const { name, publicKey, isBelievedInFull } of valid)
+      if (isBelievedInFull) believedKeys.set(name, publicKey);
     future.summaries = findFuture("summaries", valid, ({ life }) => latestMsIn(life));
     return valid.map((entry) => ({
       ...entry,
@@ -425,6 +431,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     async write(residents: readonly SavedResident[]): Promise<void> {
       await writeMutex(() => write([...residents]));
     },
+    wasBelieved: (name, publicKey = "") => believedKeys.get(name) === publicKey,
     reviewName: signerNames.review,
     abandon() {
       abandoned.abort();

@@ -5,6 +5,7 @@ import type { EmbeddedNara } from "../../app/view/view.ts";
 import type { BootstrapPeer } from "../../nara/base/ports.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
+import type { StoredAppearance } from "../store/name-row.ts";
 import { followLastActions, type LastActionOf } from "./last-actions.ts";
 
 /** The subset of a resident that a lookup reads. */
@@ -13,13 +14,29 @@ export type QueriedResident = Pick<
   "name" | "neighbour" | "neighbours" | "runtime" | "status"
 >;
 
+/** A nara as in its row (store/name-row.ts), and what changes too often to be stored. */
+export interface KnownNara {
+  readonly key: string;
+  /** It is blank while the residents have only a hey_there, as after a restart. */
+  readonly appearance: StoredAppearance;
+  /** Undefined until a Status has arrived. */
+  readonly nickname?: string | undefined;
+  /** Undefined while no resident knows whether the nara is online. */
+  readonly presence?: Pick<EmbeddedNara, "buzz" | "isOnline" | "lastAction"> | undefined;
+}
+
 /** @param roster the village's residents, in the order that determines their characters */
 export function createResidentKnowledge(roster: readonly BootstrapPeer[]) {
   const residents = new Map<QueriedResident, LastActionOf>();
-  const recordsOf = (name: string): readonly Neighbour[] =>
-    [...residents.keys()]
-      .flatMap((resident) => resident.neighbour(name) ?? [])
-      .sort((a, b) => lastSeenS(b) - lastSeenS(a));
+
+  /** Returns each resident's record of a nara, the most recent first. */
+  const recordsOf = (name: string) =>
+    [...residents]
+      .flatMap(([resident, lastActionOf]) => {
+        const record = resident.name === name ? ownRecordOf(resident) : resident.neighbour(name);
+        return record ? { ...record, lastActionOf } : [];
+      })
+      .sort((a, b) => b.life.lastSeenS - a.life.lastSeenS);
 
   return {
     /** Adds a resident as a source for lookups. */
@@ -27,72 +44,33 @@ export function createResidentKnowledge(roster: readonly BootstrapPeer[]) {
       void residents.set(resident, followLastActions(resident.runtime.ledger, roster)),
     names: (): ReadonlySet<string> =>
       new Set([...residents.keys()].flatMap((one) => one.neighbours().map(({ name }) => name))),
-    keyOf: (name: string) => recordsOf(name)[0]?.status.publicKey,
-    /** Returns a nara's latest Status, if one has arrived since the residents started. */
-    statusOf: (name: string) => recordsOf(name).find(hasSentStatus)?.status,
-    describe(name: string): EmbeddedNara | undefined {
-      const nara = queryResidents(residents, name);
-      const isResident = roster.some(
-        (peer) => peer.name === name && peer.publicKey === nara?.publicKey,
-      );
-      return nara && { ...nara, character: isResident ? findCharacter(roster, name) : undefined };
+    /** Describes a nara by its most recent record, whose gaps the others with its key fill. */
+    describe(name: string): KnownNara | undefined {
+      const all = recordsOf(name);
+      const latest = all.find(({ life }) => life.online) ?? all[0];
+      if (latest === undefined) return undefined;
+      const key = latest.status.publicKey;
+      const records = all.filter(({ status }) => status.publicKey === key);
+      const { status } = records.find((record) => record.status.aura.primary) ?? latest;
+      const { aura, personality, flair, trend, trendEmoji, buzz } = status;
+      const id = records.find((record) => record.status.id)?.status.id ?? "";
+      const isResident = roster.some((peer) => peer.name === name && peer.publicKey === key);
+      const character = isResident ? findCharacter(roster, name) : undefined;
+      const presence = { buzz, isOnline: isOnline(latest), lastAction: latest.lastActionOf(name) };
+      return {
+        key,
+        appearance: { id, aura, personality, flair, trend, trendEmoji, character },
+        nickname: records.find(hasSentStatus)?.status.nickname,
+        presence: latest.life.online ? presence : undefined,
+      };
     },
   };
 }
 
-/**
- * Describes a nara as seen by the resident that saw it most recently. Missing fields are filled in
- * from the other residents.
- */
-function queryResidents(
-  residents: ReadonlyMap<QueriedResident, LastActionOf>,
-  name: string,
-): EmbeddedNara | undefined {
-  const [latest, ...others] = [...residents]
-    .flatMap(([resident, lastActionOf]) => {
-      const neighbour = resident.neighbour(name);
-      return neighbour?.life.online ? [{ neighbour, lastActionOf }] : [];
-    })
-    .sort((a, b) => lastSeenS(b.neighbour) - lastSeenS(a.neighbour))
-    .map(({ neighbour, lastActionOf }) => describeNeighbour(neighbour, lastActionOf));
-  if (latest !== undefined) return others.reduce(withEarlierAppearance, latest);
-  // No resident has this nara as a neighbour. If the nara is itself a resident, it describes
-  // itself.
-  for (const [resident, lastActionOf] of residents) {
-    if (resident.name === name) return describeResident(resident, lastActionOf);
-  }
-  return undefined;
-}
-
-/**
- * Fills in the appearance and id of `known` from an earlier record with the same key. After a
- * restart, the residents may know a nara only from its hey_there, which has no appearance. The id
- * determines the shape in which the nara is drawn.
- */
-export function withEarlierAppearance(known: EmbeddedNara, earlier: EmbeddedNara): EmbeddedNara {
-  if (known.publicKey !== earlier.publicKey) return known;
-  const appearance = pickAppearance(known.aura.primary === "" ? earlier : known);
-  return { ...known, ...appearance, id: known.id || earlier.id };
-}
-
-const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
-
-const describeNeighbour = (neighbour: Neighbour, lastActionOf: LastActionOf): EmbeddedNara => ({
-  ...pickAppearance({ ...neighbour.status, name: neighbour.name }),
-  isOnline: isOnline(neighbour),
-  lastAction: lastActionOf(neighbour.name),
+/** A resident's own record is more recent than any other. */
+const ownRecordOf = ({ name, status }: QueriedResident): Neighbour => ({
+  name,
+  status: status(),
+  life: { online: "ONLINE", lastSeenS: Infinity, startTimeS: 0, restarts: 0, lastRestartS: 0 },
+  greetedMe: false,
 });
-
-const describeResident = (resident: QueriedResident, lastActionOf: LastActionOf): EmbeddedNara => ({
-  ...pickAppearance({ ...resident.status(), name: resident.name }),
-  isOnline: true,
-  lastAction: lastActionOf(resident.name),
-});
-
-type EmbeddedAppearance = Omit<EmbeddedNara, "isOnline" | "lastAction">;
-
-/** Picks only the fields that embeds may show. */
-const pickAppearance = (nara: EmbeddedAppearance): EmbeddedAppearance => {
-  const { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz } = nara;
-  return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
-};

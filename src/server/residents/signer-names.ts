@@ -1,11 +1,14 @@
 /**
- * Reserves the names of those who have signed the events in a village's persisted state, because under
- * another key these events would count as forgeries. A name is reserved before its events are stored,
- * and released after they are deleted.
+ * Reserves the names of those who have signed a village's events, because under another key these
+ * events would count as forgeries. A name is reserved before its events are persisted, and released
+ * after they are deleted. Events that are only in memory vanish unnoticed, so they merely renew the
+ * short term `used`, which is never released.
  */
 import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import type { Nara } from "../../nara/nara.ts";
+import { dayMs } from "../../relay/base/limits.ts";
 import type { NameOwner } from "../../relay/base/name-registry.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import {
@@ -15,6 +18,7 @@ import {
   lasts,
   type NameRow,
   ownerIn,
+  type Reason,
   signerMarginMs,
   termsMs,
 } from "../store/name-row.ts";
@@ -30,8 +34,22 @@ export interface SignerNamesDeps {
 
 const concurrency = 32;
 
-export function openSignerNames({ rows, clock, village, residents }: SignerNamesDeps) {
-  const reason = village === firstVillage ? "signedInFirst" : "signedAtHome";
+/** For a village without persistence. Call the result periodically, with its residents. */
+export function holdNamesOfAuthors(deps: SignerNamesDeps) {
+  const { hold, keepOnly } = openSignerNames(deps, "used");
+  return async (residents: readonly Pick<Nara, "runtime">[]): Promise<void> => {
+    const events = residents.flatMap(({ runtime }) => runtime.ledger.ofKind("service"));
+    const keys = new Map(events.map(({ payload }) => [payload.author, payload.public_key]));
+    const authors = Array.from(keys, ([name, publicKey]) => ({ name, publicKey }));
+    if (await hold(authors)) await keepOnly(authors);
+  };
+}
+
+export function openSignerNames(
+  { rows, clock, village, residents }: SignerNamesDeps,
+  reason: Reason = village === firstVillage ? "signedInFirst" : "signedAtHome",
+) {
+  const marginMs = reason === "used" ? dayMs : signerMarginMs;
   /** The rows that this village reserves, by name. */
   const held = new Map<string, Pick<NameRow, "key" | "untilMs">>();
   /** The names whose events may be in the store. Undefined until the state has been read. */
@@ -40,7 +58,7 @@ export function openSignerNames({ rows, clock, village, residents }: SignerNames
   const isHome = (row: NameRow): boolean => village === firstVillage || row.village === village;
   const isHeld = (row: Pick<NameRow, "key" | "untilMs"> | undefined, key: string): boolean =>
     row?.key === key &&
-    (row.untilMs[reason] ?? 0) >= msOf(clock.nowNs()) + termsMs[reason] - signerMarginMs;
+    (row.untilMs[reason] ?? 0) >= msOf(clock.nowNs()) + termsMs[reason] - marginMs;
 
   /** An event alone reserves nothing, or made-up names would cost no quota. */
   async function hold(signers: readonly NameOwner[], known: readonly NameOwner[]) {
@@ -64,7 +82,9 @@ export function openSignerNames({ rows, clock, village, residents }: SignerNames
 
   /** Returns a row without this village's reservation, if none of its events can be in the store. */
   const review = (name: string, row: NameRow): NameRow =>
-    stored?.has(name) === false && isHome(row) && lasts(row, reason) ? end(row, reason) : row;
+    reason !== "used" && stored?.has(name) === false && isHome(row) && lasts(row, reason)
+      ? end(row, reason)
+      : row;
 
   return {
     /**

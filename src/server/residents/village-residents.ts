@@ -25,7 +25,9 @@ import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { isQuiet } from "../../nara/identity/preferences.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
+import { looksLikeGoNara } from "../../nara/life/go-naras.ts";
 import type { Nara } from "../../nara/nara.ts";
+import { zeroStatus } from "../../nara/neighbours/status.ts";
 import type { Keyring } from "../../nara/trust/keyring.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { cacheCapacity } from "../../relay/base/limits.ts";
@@ -55,6 +57,7 @@ import {
   startWebsiteResidents,
   websiteMemory,
 } from "./residents.ts";
+import { holdNamesOfAuthors } from "./signer-names.ts";
 import { soulsOfVillage } from "./souls.ts";
 
 export interface VillageResidentsDeps extends ServerContext {
@@ -231,9 +234,23 @@ function runVillage(
    */
   const usesServer = (name: string): boolean =>
     relay.hasVisitor(name) && (isInCluster || plaza.clientNames().includes(name));
-  /** In a cluster, the visitors of the other servers arrive through the external broker too. */
-  const mayBeVisitor = (name: string): boolean =>
-    !keys.some((resident) => resident.name === name) && (isInCluster || !plaza.isOnBroker(name));
+  /** The residents by name, including those that are still being restored. */
+  const prepared = new Map<string, Nara>();
+  /**
+   * Only a resident, or a Go nara on an external broker, is no visitor. The visitors of other servers
+   * arrive through that broker too, but a heartbeat gives them away for good. In a cluster they are
+   * this server's own, so nobody gets the benefit of the doubt. For a nara that has not been heard in
+   * this run, the verdict of the last run stands.
+   */
+  const mayBeVisitor = (judge: Nara | undefined, name: string): boolean => {
+    if (keys.some((resident) => resident.name === name)) return false;
+    if (usesBuiltInBroker || isInCluster || judge === undefined) return true;
+    const { runtime } = judge;
+    const isOnBroker =
+      plaza.isOnBroker(name) ?? storedState?.wasBelieved(name, runtime.keyring.keyOf(name));
+    const status = judge.neighbour(name)?.status ?? zeroStatus;
+    return !isOnBroker || !looksLikeGoNara(runtime, { name, status });
+  };
   const entertainers = createEntertainers({
     clock,
     random,
@@ -263,11 +280,14 @@ function runVillage(
     bootstrapPeers: usesBuiltInBroker ? keys.slice(0, maxBootstrapPeers) : [],
     create: (identity, ports) =>
       create(identity, { ...ports, findAppearances: lookUps.findAppearances }),
-    prepare: async (resident) => storedState?.restore(resident),
+    async prepare(resident) {
+      prepared.set(resident.name, resident);
+      await storedState?.restore(resident);
+    },
     meshOf(identity) {
       const mesh = relay.connectResident({ ...bootstrapPeerOf(crypto, identity), village }, keys);
       afterChau.push(mesh.leave);
-      return { ...mesh, mayBeVisitor };
+      return { ...mesh, mayBeVisitor: (name) => mayBeVisitor(prepared.get(identity.name), name) };
     },
     onJoined(resident) {
       lookUps.add(resident);
@@ -276,7 +296,9 @@ function runVillage(
       onJoined?.(resident);
     },
   });
-  const writeState = () => Promise.all([lookUps.write(), storedState?.write(residents.joined())]);
+  const keepEvents =
+    storedState?.write ?? holdNamesOfAuthors({ ...deps, village, residents: keys });
+  const writeState = () => Promise.all([lookUps.write(), keepEvents(residents.joined())]);
   const tasks: Cancel[] = [scheduleWrites(deps.clock, writeState), welcome.stop];
   // One server hosts the first village at any time, so it prunes for the whole cluster.
   if (village === firstVillage) schedulePruning(deps, lifetime.signal, storedState?.reviewName);

@@ -22,7 +22,8 @@ import { addEvent } from "../../../src/nara/testing/add-event.ts";
 import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import type { EventOrigin } from "../../../src/nara/trust/event-verifier.ts";
-import { claimNeighbourNames } from "../../../src/server/residents/neighbour-names.ts";
+import { scheduleWrites } from "../../../src/server/residents/persistence.ts";
+import { holdNamesOfAuthors } from "../../../src/server/residents/signer-names.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import { createStoredNames } from "../../../src/server/store/stored-names.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
@@ -483,7 +484,7 @@ test("the history is not loaded until an equal peer has supplied all pages of it
   expect(await counted).toBe(entries.length);
 });
 
-test("the server keeps an author's name reserved, but reserves none because of an event", async () => {
+test("without persistence, the server keeps an author's name reserved, but reserves none because of an event", async () => {
   const network = createNetwork({ crypto });
   const { clock } = network;
   const resident = network.join("rita", { services });
@@ -493,7 +494,8 @@ test("the server keeps an author's name reserved, but reserves none because of a
   const entries = ["erin", "fred"].map((name) => craft(name, name, clock.nowNs()));
   await Promise.all([resident.restoreEvents(entries), clock.pass({ seconds: 1 })]);
   for (const name of ["erin", "fred"]) resident.runtime.directory.forget(name);
-  claimNeighbourNames({ clock, names, broker: "built-in" }).add(resident);
+  const hold = holdNamesOfAuthors({ rows: names.rows, clock, village: 1, residents: [] });
+  scheduleWrites(clock, () => hold([resident]));
   for (let round = 0; round < 2; round++) {
     await clock.sleep({ hours: 5 * 24 });
     await clock.pass({ minutes: 61 });
