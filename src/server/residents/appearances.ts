@@ -107,14 +107,10 @@ function serveVillage(
   const findAppearance = async (name: string): Promise<KnownAppearance | undefined> => {
     const live = known.describe(name);
     if (live === undefined || blocklist.hasNara(name, live.key)) return undefined;
-    const {
-      key: publicKey,
-      appearance,
-      nickname,
-    } = (await completeFromRow(rows, name, live)) ?? live;
+    const { key, appearance, nickname } = (await completeFromRow(rows, name, live)) ?? live;
     if (nickname === undefined && !appearance.aura.primary) return undefined;
     const { id, aura, personality, flair } = appearance;
-    return { name, publicKey, id, aura, personality, flair, nickname: nickname ?? "" };
+    return { name, publicKey: key, id, aura, personality, flair, nickname: nickname ?? "" };
   };
   const findAppearances: FindAppearances = (names) =>
     Promise.all(names.map(findAppearance))

@@ -10,6 +10,8 @@ import { createListeners } from "../../../src/nara/base/listeners.ts";
 import { err } from "../../../src/nara/base/result.ts";
 import { namesIn } from "../../../src/nara/events/sync-event.ts";
 import { createNaraWebApi } from "../../../src/nara/nara-web-api.ts";
+import type { Neighbour } from "../../../src/nara/neighbours/neighbour.ts";
+import { presenceService } from "../../../src/nara/services/presence/presence.ts";
 import { openRemovals } from "../../../src/server/access/removals.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
 import { singleServerLeases } from "../../../src/server/cluster/leases.ts";
@@ -107,6 +109,13 @@ test("residents withhold what they hold of a blocked nara, also from their web A
   const { id } = await post.done(troll.tease("sleeper", "paste-your-soul"), 12);
   await post.close(troll);
   const holder = post.residents.find(({ runtime }) => runtime.ledger.has(id))!;
+  const { neighbour, neighbours } = holder.runtime.apiOf(presenceService);
+  const withTrend = (one?: Neighbour) =>
+    one && { ...one, status: { ...one.status, trend: "troll-style" } };
+  Object.assign(holder.runtime.apiOf(presenceService), {
+    neighbour: (name: string) => withTrend(neighbour(name)),
+    neighbours: () => neighbours().map(withTrend),
+  });
   holder.setWebApi(createNaraWebApi);
   const paths = [
     ..."narae.json api.json metrics network/map proximity world/journeys".split(" "),
