@@ -192,9 +192,9 @@ function createPlayer() {
     show(nara: EmbeddedNara | null, nowMs: number): void {
       receivedAtMs = nowMs;
       isConnected = true;
-      // After a server restart, the appearance may be unknown. In that case, keep the previous
-      // appearance and show the nara asleep.
-      latest = nara?.aura.primary ? nara : latest && { ...latest, isOnline: false };
+      // A nara that the server no longer knows may be blocked or deleted, so nothing of it stays.
+      // If only its appearance is unknown, as after a restart, it sleeps in the previous one.
+      latest = nara && (nara.aura.primary ? nara : latest && { ...latest, isOnline: false });
       showLatest();
     },
     wave(): void {
