@@ -33,7 +33,8 @@ export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): 
       };
       const tiesOf = (nara: NaraReference) => findTies(source, nara);
       const validateRecipient: TargetValidator = (name, key) => {
-        const { removal } = tiesOf({ name, key });
+        const { removal, isBlockedByUser } = tiesOf({ name, key });
+        if (isBlockedByUser) return err({ code: "blocked" });
         const code = removal === "deleted" ? "erased-recipient" : "blocked-recipient";
         return removal && err({ code, name });
       };

@@ -86,7 +86,7 @@ test("mail to and from a blocked friend is rejected until the friend is unblocke
   expect(ana.view().friends.blocked).toMatchObject([{ card: { nickname: "Eve" } }]);
   await done(eve.writeLetter(anaKey, "Hello?"));
   expect(eve.view().friends.all[0]?.lastSentState).toBe("rejected");
-  expect(ana.view().friends.all[0]?.lastLetter).toBeNull();
+  expect(ana.view().friends.all).toEqual([]);
   await expect(done(ana.writeLetter(eveKey, "Bye"))).rejects.toThrow("blocked");
 
   await done(ana.block(eveKey, "eve", false));

@@ -89,8 +89,11 @@ test.for(["name", "key"] as const)(
     const refusal = { ok: false, error: { code: "blocked-recipient" } };
     expect(await ana.tease("troll")).toMatchObject(refusal);
     expect(await ana.wave("troll")).toMatchObject(refusal);
+    expect(await ana.play("troll", "rock")).toMatchObject(refusal);
     const returned = await post.open("ben");
     expect(removalOf(returned, troll)).toBe("blocked");
+    const blocked = [{ key: keyOf(troll), name: "troll", isByOperator: true }];
+    expect(returned.view().friends).toMatchObject({ all: [], blocked });
     expect(await post.during(returned.writeLetter(keyOf(troll), "Hi"))).toMatchObject(refusal);
     await post.close(returned);
 
@@ -98,9 +101,37 @@ test.for(["name", "key"] as const)(
     expect(removalOf(ana, troll)).toBeUndefined();
     const again = await post.open("ben");
     expect(removalOf(again, troll)).toBeUndefined();
+    expect(again.view().friends.blocked).toEqual([]);
     expect(again.view().friends.all).toMatchObject([{ name: "troll", standing: "friend" }]);
   },
 );
+
+test("nothing is sent to a nara that the user has blocked, and its games do not count", async () => {
+  const post = await startNetwork();
+  const [troll, ana] = [await post.open("troll"), await post.open("ana")];
+  const gameCount = () => Object.values(ana.view().games).reduce((sum, count) => sum + count);
+  await post.done(ana.play("troll", "rock"));
+  const { code } = await post.done(troll.invite());
+  expect(gameCount()).toBe(1);
+
+  await post.done(ana.block(keyOf(troll), "troll", true));
+  for (const attempt of [
+    ana.play("troll", "rock"),
+    ana.tease("troll"),
+    ana.wave("troll"),
+    ana.acceptInvitation(code),
+  ])
+    expect(await post.during<unknown>(attempt)).toEqual(err({ code: "blocked" }));
+  const declined = err({ code: "unwilling-player", name: "ana" });
+  expect(await post.during(troll.play("ana", "rock"))).toEqual(declined);
+  await post.done(troll.wave("ana"));
+  expect(gameCount()).toBe(0);
+  const { activities } = ana.runtime.apiOf(gateService).admit(ana.view());
+  expect(JSON.stringify(activities)).not.toContain("troll");
+
+  await post.done(ana.block(keyOf(troll), "troll", false));
+  expect(gameCount()).toBe(1);
+});
 
 test("residents withhold what they hold of a blocked nara, also from their web API, until the unblock", async () => {
   const post = await startNetwork();

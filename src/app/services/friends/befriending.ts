@@ -12,6 +12,7 @@ import { browserBadge } from "../../../nara/identity/flair.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { directMail } from "../../base/direct-mail.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
+import type { NaraGate } from "../gate.ts";
 import {
   deleteRequestFrom,
   type FriendsContext,
@@ -20,7 +21,6 @@ import {
   friendships,
   invitations,
   invitationTtlMs,
-  isBlocked,
   listFriends,
   listOpenInvitations,
   lookUpOwner,
@@ -45,6 +45,7 @@ import type { MailOutbox } from "./outbox.ts";
 export interface BefriendingDeps {
   readonly conversations: Conversations;
   readonly mailbox: Mailbox;
+  readonly gate: NaraGate;
   readonly outbox: MailOutbox;
   myCard(): NaraCard;
 }
@@ -54,7 +55,7 @@ const serverTimeoutMs = 8000;
 
 export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps) {
   const { userData, server } = nara;
-  const { conversations, mailbox, outbox, myCard } = deps;
+  const { conversations, mailbox, outbox, myCard, gate } = deps;
   const nowMs = (): number => msOf(nara.clock.nowNs());
   const hasMaxFriends = (): boolean => listFriends(userData).length >= maxFriends;
 
@@ -114,7 +115,8 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     if (!owner.ok && server.state() !== "unsupported") return err({ code: "not-connected" });
     const key = owner.ok ? owner.value : nara.keyring.keyOf(name);
     if (key === undefined || key === nara.me.publicKey) return err({ code: "unreachable", name });
-    if (isBlocked(userData, key)) return err({ code: "blocked" });
+    const refusal = gate.validateRecipient(name, key);
+    if (refusal !== undefined) return refusal;
     const created = await createInvitation(friendRequestTtlMs, key);
     if (!created.ok) return created;
     const { secret, expiresAtMs } = created.value;
@@ -167,6 +169,9 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     if (!invitation.ok) return invitation;
     const { from: card, secret } = invitation.value;
     const { key } = card;
+    // A deleted nara that has returned with its soul may invite again.
+    const refusal = gate.standingOf(card) === "blocked" && gate.validateRecipient(card.name, key);
+    if (refusal) return refusal;
     const acceptance = await userData.transact((transaction) => {
       const known = findFriend(userData, key);
       if (!known && hasMaxFriends()) return err({ code: "too-many-friends", max: maxFriends });

@@ -8,6 +8,7 @@ import {
   blockedNaras,
   type Friend,
   type FriendsContext,
+  isBlocked,
   listFriends,
   listOpenInvitations,
   listRequests,
@@ -125,7 +126,7 @@ export interface InvitationView {
 }
 
 /**
- * A nara that the user has blocked.
+ * A nara that the user has blocked, or a friend that the server's operator has blocked.
  *
  * @category View
  */
@@ -135,6 +136,8 @@ export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
    * neither has a stranger while `FriendsView.hidesStrangers` is true.
    */
   readonly card?: NaraCard | undefined;
+  /** True if only the operator has blocked the nara, so that the user cannot unblock it. */
+  readonly isByOperator?: boolean;
 }
 
 /**
@@ -289,8 +292,10 @@ export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): Friend
   const { conversations, gate, mailbox, myCard } = deps;
   const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), nara.strangerPolicy.current() === "hidden"];
   // The gate would omit a blocked friend, but its messages must not be counted either.
-  const all = listFriends(userData)
-    .filter(({ card }) => gate.standingOf(card) !== "blocked")
+  const friends = listFriends(userData);
+  const blocked = new Set(friends.filter(({ card }) => gate.standingOf(card) === "blocked"));
+  const all = friends
+    .filter((friend) => !blocked.has(friend))
     .map((friend) => friendView(friend, deps));
   return {
     all,
@@ -303,11 +308,14 @@ export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): Friend
     requests: listRequests(userData)
       .filter(({ expiresAtMs }) => expiresAtMs > nowMs && !hidesStrangers)
       .map(invitationView),
-    blocked: userData.entries(blockedNaras).map(([key, name]) => ({
-      key,
-      name,
-      card: userData.get(blockedCards, key),
-    })),
+    blocked: [
+      ...userData
+        .entries(blockedNaras)
+        .map(([key, name]) => ({ key, name, card: userData.get(blockedCards, key) })),
+      ...[...blocked].flatMap(({ card: { key, name } }) =>
+        isBlocked(userData, key) ? [] : { key, name, isByOperator: true },
+      ),
+    ],
     news: all
       .flatMap(({ key }) => newsOf(conversations, key))
       .sort((a, b) => a.atMs - b.atMs)

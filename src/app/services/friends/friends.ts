@@ -35,7 +35,6 @@ import {
   findFriend,
   friendships,
   indexContacts,
-  isBlocked,
   listFriends,
   maxBlocked,
   profiles,
@@ -193,7 +192,7 @@ export const friendsService = builtInService({
       },
       views: { friends: view },
       commands: {
-        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
+        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard, gate }),
         ...conversationCommands(nara, conversations, gate),
       },
     };
@@ -322,7 +321,6 @@ function conversationCommands(
   ) =>
     withFriend((transaction, key, ...args: Args) => {
       const name = findFriend(userData, key)?.card.name ?? "";
-      if (isBlocked(userData, key)) return err({ code: "blocked" });
       return validateRecipient(name, key) ?? run(transaction, key, ...args);
     });
 

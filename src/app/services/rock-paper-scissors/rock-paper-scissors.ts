@@ -19,13 +19,14 @@ import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { Message } from "../../../nara/runtime/behaviour.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
-import { type Addressee, service } from "../../../nara/runtime/service.ts";
+import { type Addressee, builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
+import { socialService } from "../../../nara/services/social/social.ts";
 import { activityFeedService } from "../../activity/feed.ts";
 import { compareHands, type GameResult, type Hand, hands } from "../../base/hands.ts";
 
 /**
- * The results of the games in which the user chose the hand.
+ * The results of the games in which the user chose the hand, except those against a blocked nara.
  *
  * @category View
  */
@@ -35,6 +36,8 @@ export interface Score {
   readonly lost: number;
   readonly drawn: number;
 }
+
+const noScore: Score = { won: 0, lost: 0, drawn: 0 };
 
 /** `game` is a random game id. `seal` is the result of `commitmentOf`. */
 const sealedHand = struct({ game: text, seal: text });
@@ -65,13 +68,14 @@ type OpenGame = {
   readonly theirSeal: string;
 };
 
-export const rockPaperScissorsService = service({
+export const rockPaperScissorsService = builtInService({
   name: "rock-paper-scissors",
-  needs: { feed: activityFeedService },
+  needs: { feed: activityFeedService, social: socialService },
   messages: [challenge, reveal],
-  setup(nara, { feed }) {
+  setup(nara, { feed, social }) {
     const { me, clock, random } = nara;
-    const score = { won: 0, lost: 0, drawn: 0 };
+    /** By the opponent's name. */
+    const scores = new Map<string, Score>();
     /**
      * The names of the opponents that this nara is challenging. These games are not in `openGames`,
      * so an opponent cannot learn this nara's hand early by sending an `rps:reveal` request.
@@ -94,8 +98,12 @@ export const rockPaperScissorsService = service({
       // Only games that this nara started count for the score, because a challenged nara chooses
       // its hand automatically.
       const isChallenger = challenged.has(name);
-      if (isChallenger) score[outcome === "forfeited" ? "won" : outcome] += 1;
       const played: GameResult = { name, mine, theirs, outcome };
+      const [score, column] = [
+        scores.get(name) ?? noScore,
+        outcome === "forfeited" ? "won" : outcome,
+      ] as const;
+      if (isChallenger) scores.set(name, { ...score, [column]: score[column] + 1 });
       nara.viewChanged();
       feed.record({ type: "game", actor: name, game: played, isPlayedByUser: isChallenger });
       return played;
@@ -118,6 +126,8 @@ export const rockPaperScissorsService = service({
     };
 
     const play = async (name: string, hand: Hand) => {
+      const refusal = social.validateTarget(name);
+      if (refusal !== undefined) return refusal;
       if (nara.supportOf(name, challenge) === "unsupported")
         return err({ code: "not-a-player", name });
       const to = nara.contact(name);
@@ -133,7 +143,7 @@ export const rockPaperScissorsService = service({
       const { game, seal } = message.payload;
       const isBusy = isPlaying(from) || openGames.size >= maxOpenGames;
       if (isBusy) nara.drop(message, "rate_limited");
-      if (isBusy || nara.isQuiet()) return { game, seal: "" };
+      if (isBusy || nara.isQuiet() || isBlocked(from)) return { game, seal: "" };
       const hand = chooseHand(nara.personality, random.fraction());
       const state = { mine: { game, hand, nonce: randomText() }, theirId: fromId, theirSeal: seal };
       openGames.set(from, state);
@@ -153,8 +163,19 @@ export const rockPaperScissorsService = service({
       return state.mine;
     });
 
+    const isBlocked = (name: string): boolean => {
+      const refusal = social.validateTarget(name);
+      return refusal?.ok === false && refusal.error.code !== "erased-recipient";
+    };
+    const games = (): Score => {
+      const counted = [...scores].flatMap(([name, score]) => (isBlocked(name) ? [] : score));
+      const total = (column: keyof Score) => counted.reduce((sum, it) => sum + it[column], 0);
+      return { won: total("won"), lost: total("lost"), drawn: total("drawn") };
+    };
+    nara.eventGate.changes.add(() => nara.viewChanged());
+
     return {
-      views: { games: (): Score => ({ ...score }) },
+      views: { games },
       commands: {
         /** Challenges a neighbour. */
         play: command({ takes: [shortText, v.picklist(hands)], sends: true, run: play }),

@@ -84,11 +84,16 @@ export interface CooldownStore {
   set(name: string, endsAtMs: number): void;
 }
 
-/** Returns an error if the server has removed the named nara. */
+/** Returns an error if the user has blocked a nara, or the server has removed it. */
 export type TargetValidator = (
   name: string,
   key?: string,
-) => Result<never, { code: "erased-recipient" | "blocked-recipient"; name: string }> | undefined;
+) =>
+  | Result<
+      never,
+      { code: "erased-recipient" | "blocked-recipient"; name: string } | { code: "blocked" }
+    >
+  | undefined;
 
 export const socialService = builtInService({
   name: "social",
@@ -253,6 +258,8 @@ export const socialService = builtInService({
     presence.onSighting(considerTease);
     return {
       userMayTeaseAtMs,
+      /** For other services whose commands address a nara. */
+      validateTarget: (name: string) => validateTarget?.(name),
       /**
        * Subscribes to changes of `userMayTeaseAtMs`. The listener receives the neighbour's name.
        */
