@@ -116,6 +116,7 @@ const naraAndApp = sources("nara/", "app/");
 
 /** Logic that the nara and the page must share. These files import only types and texts. */
 const naraFilesForPages = sources(
+  "app/gate/standing.ts",
   "nara/codec/written-text.ts",
   "nara/events/quips.ts",
   // The first screen must not import this file, because its word lists are large.

@@ -8,7 +8,7 @@ import { stamps } from "../../nara/events/gestures.ts";
 import { hasQuips } from "../../nara/events/quips.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import type { NaraReference, Visibility } from "./standing.ts";
+import { maskedName, type NaraReference, type Standing, type Visibility } from "./standing.ts";
 
 export type Data = Readonly<Record<string, unknown>>;
 
@@ -22,6 +22,11 @@ export interface Field {
   exists(name: string): boolean;
   /** Like `mayName`, for the nara that the record is about. */
   mayNameSubject(name: string): boolean;
+  /** Returns what stands for a name that may not be shown: the mask, unless it is a deleted friend's. */
+  mask(nara: NaraReference): string;
+  standingOf(nara: NaraReference): Standing;
+  /** The key of the nara that the record is about, if it has one. */
+  readonly key: string | undefined;
   /** Returns how a nara could be shown if the user had not blocked it. */
   ignoringBlock(nara: NaraReference): Visibility;
   /** Admits a nested record, which stays even if its name is masked. */
@@ -37,8 +42,6 @@ export interface Field {
 /** Returns what may be shown of a text, which is not empty. */
 type TextRule = (text: string, field: Field) => string;
 
-const mask = "?";
-
 /** Text that only identifies or proves something, and is never shown as words. */
 const token: TextRule = (text) => text;
 
@@ -46,11 +49,11 @@ const token: TextRule = (text) => text;
 const subject: TextRule = (name, field) => {
   if (field.mayNameSubject(name)) return name;
   field.omit();
-  return mask;
+  return field.mask({ name, key: field.key });
 };
 
 /** A nara that a record only mentions. Masking keeps the length of a list, such as a route. */
-const mention: TextRule = (name, field) => (field.mayName(name) ? name : mask);
+const mention: TextRule = (name, field) => (field.mayName(name) ? name : field.mask({ name }));
 
 /** Text for which the protocol has a form. Nobody would read a stranger's free text in its place. */
 const formed =
@@ -81,6 +84,16 @@ const namesIn = (json: string): string[] =>
     .map(([, name = ""]) => name)
     .filter(isValidPeerName);
 
+/** Finds the visitor's name in a resident's welcome (locales/en/resident-lines.ts). */
+const welcomed =
+  /(?<=^(?:welcome, |welcome back, |hello, |dear ))\S+(?=[!.,] )|(?<=^found: one )\S+(?=, good)|^\S+(?= is here\. )/;
+
+/** Returns whether a text is a resident's welcome to a nara that may not be named. */
+function welcomesUnnamed(text: string, writer: NaraReference, field: Field): boolean {
+  const name = welcomed.exec(text)?.[0];
+  return name !== undefined && !field.mayName(name) && field.standingOf(writer) === "resident";
+}
+
 const rules = {
   name: subject,
   actor: subject,
@@ -107,9 +120,9 @@ const rules = {
   /** A postcard's text. The user has read a card that has an `answer`. */
   message(message, field) {
     const { record, author } = field;
-    if (author.text === "shown") return message;
-    if (author.text === "removed") field.omit();
-    else if (record.answer !== undefined) return message;
+    if (author.text === "removed" || welcomesUnnamed(message, record.from ?? {}, field))
+      field.omit();
+    else if (author.text === "shown" || record.answer !== undefined) return message;
     else field.set({ foldedMessage: message });
     return "";
   },
@@ -125,7 +138,10 @@ const rules = {
   foldedMessage: opened,
   foldedReason: opened,
   /** A letter or a note. With an `authorKey`, the postcard that an item of the album quotes. */
-  text: (text, field) => (field.record.authorKey ? opened : unfolded)(text, field),
+  text(text, field) {
+    if (!field.record.authorKey) return unfolded(text, field);
+    return welcomesUnnamed(text, { key: field.key }, field) ? "" : opened(text, field);
+  },
   /** An event's JSON. Escapes keep it equal, and keep invisible characters from taking effect. */
   source: (json, field) =>
     opened(namesIn(json).every(field.mayName) ? json : "", field).replace(/\p{Cf}/gu, (character) =>
@@ -140,7 +156,7 @@ const rules = {
     return "";
   },
   /** The ledger holds only kinds that this nara has declared. The trace also shows dropped events. */
-  serviceKind: (kind, { record }) => (record.isHearsay === true ? mask : kind),
+  serviceKind: (kind, { record }) => (record.isHearsay === true ? maskedName : kind),
   /** The sender chooses the id of a nara, and that of an event until it is verified. */
   id(id, field) {
     const { record, author } = field;
@@ -193,6 +209,18 @@ export const textRules: Readonly<Partial<Record<string, TextRule>>> = rules;
 const asItIs = (value: unknown): unknown => value;
 const allMasked = (items: readonly Data[], { masked }: Field): Data[] => items.map(masked);
 
+interface AlbumItem {
+  readonly kind: string;
+  readonly authorKey?: string;
+  readonly marks: readonly { readonly nara: string }[];
+}
+
+/** Returns the two naras of a game or a reply. An `authorKey` is that of the first. */
+const partnersIn = ({ kind, marks, authorKey }: AlbumItem): NaraReference[] =>
+  kind === "game" || kind === "stamp"
+    ? marks.map(({ nara }, index) => ({ name: nara, key: index === 0 ? authorKey : undefined }))
+    : [];
+
 /** The records and lists to which the second invariant of the gate does not apply as it stands. */
 export const containerRules: Readonly<
   Partial<Record<string, (value: never, field: Field) => unknown>>
@@ -207,8 +235,12 @@ export const containerRules: Readonly<
   marks: (marks: readonly Data[], { record, masked }) =>
     marks.map((mark) => (mark.nara === (record.nara as Data).name ? mark : masked(mark))),
 
-  // The album is the user's collection, and a checkpoint counts its voters.
-  listAlbumItems: allMasked,
+  // The album is the user's collection. Only a block takes out a game or a reply, while it lasts.
+  listAlbumItems: (items: readonly (Data & AlbumItem)[], { masked, standingOf }) =>
+    items
+      .filter((item) => !partnersIn(item).some((nara) => standingOf(nara) === "blocked"))
+      .map(masked),
+  // A checkpoint counts its voters.
   votes: allMasked,
   voters: allMasked,
 
@@ -225,7 +257,7 @@ export const containerRules: Readonly<
     ...invitation,
     from: { ...masked(invitation.from), name: invitation.from.name },
   }),
-  // The list of blocks is the only place of a nara that the user has blocked.
+  // The list of blocks is the only place of a blocked nara.
   blocked: (blocks: readonly (Data & NaraReference)[], { ignoringBlock }) =>
     blocks.map((block) =>
       ignoringBlock(block).showsNickname ? block : { ...block, card: undefined },

@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { postcards } from "../../locales/en/resident-lines.ts";
 import { stamps } from "../../nara/events/gestures.ts";
+import { withTarget } from "../../nara/events/quips.ts";
 import { generateName } from "../../nara/identity/names.ts";
 import { createGate } from "./gate.ts";
 import { type StrangerPolicy, strangerPolicies, type Ties } from "./standing.ts";
@@ -15,6 +17,7 @@ const ties: Record<string, Ties> = {
   muted: { isFriend: true, isBlockedByUser: true },
   banned: { removal: "blocked" },
   gone: { isFriend: true, removal: "deleted" },
+  erased: { removal: "deleted" },
 };
 /** A nara's key is its name here. */
 const gateOf = (policy: StrangerPolicy) =>
@@ -73,18 +76,50 @@ test("a trend is named only after a known nara, or a generated name", () => {
   expect(admitted.map(({ trend }) => trend !== "")).toEqual([true, true, false, false]);
 });
 
-test("a deleted friend keeps its letters, and loses its nickname and its place", () => {
+test("a deleted friend keeps its letters and its name, and loses its nickname and its place", () => {
   const gone = { name: "gone", nickname: "Gina" };
   const view = {
     all: [{ ...gone, key: "gone", lastLetter: { key: "gone", text: "bye" } }],
     neighbours: new Map([["gone", { ...gone, publicKey: "gone" }]]),
-    hops: [{ nara: "gone" }, { nara: "me" }],
+    hops: [{ nara: "gone" }, { nara: "erased" }],
   };
   expect(gateOf("folded").admit(view)).toEqual({
     all: [{ ...view.all[0], nickname: "" }],
     neighbours: new Map([["gone", null]]),
-    hops: [{ nara: "?" }, { nara: "me" }],
+    hops: [{ nara: "gone" }, { nara: "?" }],
   });
+});
+
+test("the album leaves out the games and replies of a blocked nara, and keeps all else", () => {
+  const listAlbumItems = ["game", "stamp", "postcard"].flatMap((kind) =>
+    ["muted", "banned", "erased", "gone"].map((nara) => ({
+      kind,
+      nara: { name: "me" },
+      marks: [{ nara: "me" }, { nara }],
+    })),
+  );
+  const admitted = gateOf("folded").admit({ listAlbumItems }).listAlbumItems;
+  expect(admitted.map(({ kind, marks }) => `${kind} ${marks[1]?.nara}`).join()).toBe(
+    "game ?,game gone,stamp ?,stamp gone,postcard ?,postcard ?,postcard ?,postcard gone",
+  );
+});
+
+test("a resident's postcard is left out only if it welcomes a nara without a place", () => {
+  const cast = Object.values(postcards);
+  const welcomes = cast.flatMap(({ welcome, welcomeBack }) => [...welcome, ...welcomeBack]);
+  const news = cast.flatMap(({ news }) => news);
+  const shownOf = (author: string, name: string) => {
+    const from = { name: author, key: author, role: "author" } as const;
+    const cards = [...welcomes, ...news].map((text) => ({ from, message: withTarget(text, name) }));
+    const quotes = cards.map(({ message }) => ({ authorKey: author, text: message }));
+    const admitted = gateOf("hidden").admit({ cards, quotes });
+    return [admitted.cards.length, admitted.quotes.filter(({ text }) => text).length];
+  };
+  const all = welcomes.length + news.length;
+  for (const name of ["muted", "banned", "erased", "custom"])
+    expect(shownOf("resident", name)).toEqual([news.length, news.length]);
+  expect(shownOf("resident", generated)).toEqual([all, all]);
+  expect(shownOf("friend", "everybody")).toEqual([all, all]);
 });
 
 test("admitting again changes nothing, and no nara without a place is ever named", () => {
@@ -105,7 +140,7 @@ test("admitting again changes nothing, and no nara without a place is ever named
     fc.property(view, fc.constantFrom(...strangerPolicies), (given, policy) => {
       const admitted = gateOf(policy).admit(given);
       expect(gateOf(policy).admit(admitted)).toBe(admitted);
-      const hidden = policy === "hidden" ? /muted|banned|gone"|custom/ : /muted|banned|gone"/;
+      const hidden = policy === "hidden" ? /muted|banned|erased|custom/ : /muted|banned|erased/;
       expect(JSON.stringify(admitted)).not.toMatch(hidden);
     }),
     { seed: 1 },

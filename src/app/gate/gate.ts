@@ -9,7 +9,7 @@
  * Invariants:
  * 1. Every field that holds a string has a rule, or the call of `admit` does not compile.
  * 2. An item of a list that is about a nara without a place is omitted. Any other mention of that
- *    nara is masked.
+ *    nara is masked, unless it is a deleted friend.
  * 3. Text whose author is not proven counts as a stranger's, whichever name it carries.
  * 4. Admitting is idempotent, and returns the same object where it changes nothing.
  */
@@ -22,6 +22,7 @@ import {
 import { type Admissible, containerRules, type Data, type Field, textRules } from "./fields.ts";
 import {
   deletedFriend,
+  maskedName,
   type NaraReference,
   type StrangerPolicy,
   standingOf,
@@ -99,6 +100,9 @@ const hasFixedWords = (name: string): boolean =>
 const mayName = (name: string, { place }: Visibility): boolean =>
   place === "if-generated" ? hasFixedWords(name) : place === "yes" && isValidPeerName(name);
 
+const isDeletedFriend = (ties: Ties): boolean =>
+  ties.isFriend === true && standingOf(ties) === "deleted";
+
 /** @param enclosing applies unless the record says who wrote it */
 function admitRecord(record: Data, judge: Judge, enclosing: Visibility): Admitted {
   const key = keyIn(record);
@@ -109,10 +113,13 @@ function admitRecord(record: Data, judge: Judge, enclosing: Visibility): Admitte
 
   const field: Field = {
     record,
+    key,
     author,
     mayName: (name) => mayName(name, judge.named(name)),
     exists: (name) => hasFixedWords(name) || judge.tiesOf({ name }).isKnown === true,
     mayNameSubject: (name) => mayName(name, key === undefined ? judge.named(name) : author),
+    mask: (nara) => (isDeletedFriend(judge.tiesOf(nara)) && nara.name) || maskedName,
+    standingOf: (nara) => standingOf(judge.tiesOf(nara)),
     ignoringBlock: (nara) => judge.of({ ...judge.tiesOf(nara), isBlockedByUser: false }),
     masked: (nested) => admitNested(nested).value,
     unlessOmitted: (nested) => unlessOmitted(admitNested(nested)),
@@ -174,8 +181,8 @@ function authorOf(record: Data, key: string | undefined, judge: Judge): Visibili
   if (key !== undefined) {
     const ties = judge.tiesOf({ name, key });
     // Cards and messages have a `key`, unlike neighbours and activities. A signer also has a `role`.
-    const isCorrespondence = ties.isFriend && "key" in record && !("role" in record);
-    return isCorrespondence && standingOf(ties) === "deleted" ? deletedFriend : judge.of(ties);
+    const isCorrespondence = "key" in record && !("role" in record);
+    return isCorrespondence && isDeletedFriend(ties) ? deletedFriend : judge.of(ties);
   }
   // A postcard, whose first signer may be a mere forwarder.
   if (isRecord(from) && "role" in from)

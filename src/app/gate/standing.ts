@@ -28,6 +28,9 @@ export type StrangerPolicy = (typeof strangerPolicies)[number];
 
 export const defaultStrangerPolicy: StrangerPolicy = "folded";
 
+/** Replaces a name that may not be shown. No nara can have it, and the page says "somebody". */
+export const maskedName = "?";
+
 /** A key identifies a nara. A name does so only where the key is unknown. */
 export interface NaraReference {
   readonly name?: string | undefined;

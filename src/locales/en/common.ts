@@ -17,6 +17,8 @@ export const common = {
   close: "Close",
   cancel: "Cancel",
   showMore: (count: number) => `Show ${count} more`,
+  /** Stands for the name of a blocked, deleted or hidden nara. */
+  somebody: "somebody",
   unknownTime: "unknown time",
   duration,
   /** Formats a duration, but shows anything below a minute as "under 1 min". */
@@ -72,6 +74,8 @@ export const dates = dateFormats("en-GB", "en");
 export const titles = {
   /** Replaces `views.report` on a site that takes no reports. */
   block: (name: ShownName) => `Block ${name}`,
+  /** Replaces the title of any view about a blocked nara. */
+  blockedNara: "Blocked nara",
   views: {
     home: () => "nara",
     neighbours: () => "Neighbours",

@@ -101,6 +101,8 @@ export const profile = {
   impostor: "Another nara tried to use this name. Yours is ignoring the impostor.",
   livesElsewhere: "It lives in another village.",
   searchFailed: "Couldn't look up this nara. Try again later.",
+  /** For a nara that is unknown, deleted or blocked by the operator. */
+  notHere: "This nara isn't here.",
   notMet: "You haven't met yet.",
   asleep: "Asleep right now.",
 };
@@ -417,7 +419,9 @@ export const friendship = {
   block: "Block",
   unblock: "Unblock",
   blocked: "Blocked naras",
-  blockedNara: "Blocked nara",
+  byOperator: "Blocked by the operator",
+  isBlockedByOperator:
+    "The operator of this server has blocked this nara. Your letters are kept, and come back if the block ends.",
   isBlocked: "Blocked. You won't see anything from this nara, or get their mail.",
   remove: "Remove friend",
   removeWarning: (name: ShownName) =>

@@ -26,6 +26,7 @@ export const common: typeof english.common = {
   close: "Cerrar",
   cancel: "Cancelar",
   showMore: (count) => `Mostrar ${count} más`,
+  somebody: "alguien",
   unknownTime: "hora desconocida",
   duration,
   age: (ms) => (ms < 60_000 ? "menos de 1 min" : duration(ms)),
@@ -81,6 +82,7 @@ export const dates: typeof english.dates = { ...dateFormats("es", "es") };
 
 export const titles: typeof english.titles = {
   block: (name) => `Bloquear a ${name}`,
+  blockedNara: "Nara bloqueado",
   views: {
     home: () => "nara",
     neighbours: () => "Vecinos",

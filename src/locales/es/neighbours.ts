@@ -76,6 +76,7 @@ export const profile: typeof english.profile = {
   impostor: "Otro nara intentó usar este nombre. El tuyo ignora al impostor.",
   livesElsewhere: "Vive en otra aldea.",
   searchFailed: "No se pudo buscar a este nara. Inténtalo más tarde.",
+  notHere: "Este nara no está aquí.",
   notMet: "Todavía no se conocen.",
   asleep: "Ahora está durmiendo.",
 };
@@ -352,7 +353,9 @@ export const friendship: typeof english.friendship = {
   block: "Bloquear",
   unblock: "Desbloquear",
   blocked: "Naras bloqueados",
-  blockedNara: "Nara bloqueado",
+  byOperator: "Bloqueado por quien administra el servidor",
+  isBlockedByOperator:
+    "Quien administra este servidor ha bloqueado a este nara. Las cartas se conservan, y volverán si termina el bloqueo.",
   isBlocked: "Nara bloqueado. No verás nada de este nara ni recibirás su correo.",
   remove: "Quitar de amigos",
   removeWarning: (name) =>

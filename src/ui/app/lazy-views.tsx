@@ -10,7 +10,7 @@ import { EmbedSheet } from "../features/embedding/embed-sheet.tsx";
 import { Accept, Invite } from "../features/friends/invitations.tsx";
 import { Game } from "../features/game/game.tsx";
 import { About, Me } from "../features/me/me.tsx";
-import { AbuseReportSheet } from "../features/moderation/moderation.tsx";
+import { AbuseReportSheet, aboutNara } from "../features/moderation/moderation.tsx";
 import { Clout } from "../features/neighbours/clout.tsx";
 import { Neighbours } from "../features/neighbours/neighbours.tsx";
 import { Profile } from "../features/neighbours/profile.tsx";
@@ -34,15 +34,15 @@ export const views: Readonly<
   neighbours: Neighbours,
   post: Post,
   me: Me,
-  nara: Profile,
-  game: Game,
+  nara: aboutNara(Profile, { hasHistory: true }),
+  game: aboutNara(Game),
   report: (props) => <AbuseReportSheet name={props.subject} />,
-  embed: EmbedSheet,
+  embed: aboutNara(EmbedSheet),
   invite: Invite,
   accept: Accept,
   clout: Clout,
   postcard: (props) => <Postcard id={props.subject} />,
-  letters: Conversation,
+  letters: aboutNara(Conversation, { hasHistory: true }),
   album: AlbumSheet,
   notebook: Notebook,
   recovery: RecoverySheet,

@@ -103,14 +103,14 @@ const PageWithSheet = (props: RouteSectionProps) => {
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
-  const { name: subjectName } = useSubject(() => view().subject ?? "");
+  const { name: subjectName, blocked } = useSubject(() => view().subject ?? "");
   const { page } = createPageLayout();
   createEffect(() => {
     document.documentElement.dataset.page = page();
     const { name } = view();
     const shown = names.shownName(name === "home" ? client.view.me.name : subjectName());
     const title = name === "report" && client.lacks("reports") ? titles.block : titles.views[name];
-    document.title = `${name === "home" ? shown : title(shown)} · nara`;
+    document.title = `${name === "home" ? shown : blocked() ? titles.blockedNara : title(shown)} · nara`;
   });
   const preload = (): void => WithLazyViews.preload(catalogue.language);
   onMount(() => window.setTimeout(() => startQueue.add("rest", preload), preloadDelayMs));

@@ -180,6 +180,7 @@ export const createPageContext = (
         client.host().status === "running" ? listKnownNaras(client.view, absent()) : before,
       lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
     ),
+    catalogue.common.somebody,
   );
   const appearances = createMemo(() => {
     const present = isRunning() ? [...client.view.neighbours, client.view.me] : [];

@@ -147,3 +147,9 @@ test.each(["Lum\u0456", "Lumi\u3164", "\u041e\u0501\u0430", "Lum1"])(
     expect(shownName(name)).toBe(`${name} #q3Zx`);
   },
 );
+
+test("a masked name is shown as a word, in every form", () => {
+  const names = namesOf([], "alguien");
+  const forms = [names.shownName, names.bareName, names.withoutNicknames().shownName];
+  expect(forms.map((form) => form("?"))).toEqual(["alguien", "alguien", "alguien"]);
+});

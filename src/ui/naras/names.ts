@@ -4,12 +4,14 @@
  */
 
 import { createMemo } from "solid-js";
+import { maskedName } from "../../app/gate/standing.ts";
 import { browserBadge } from "../../app/view/absent-neighbour.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import { hasWords } from "../../nara/codec/written-text.ts";
 import {
   allNamesOf,
+  asShownName,
   displayName,
   indexNames,
   type NamedNara,
@@ -89,17 +91,22 @@ export const kindOfNeighbour = (
   return nara.flair.includes(browserBadge) ? "person" : "program";
 };
 
-/** Creates the lookup for a fixed list of naras. */
-export function namesOf(naras: readonly KnownNara[]): NaraNames {
+/**
+ * Creates the lookup for a fixed list of naras.
+ * @param somebody the word for a nara whose name the gate has masked
+ */
+export function namesOf(naras: readonly KnownNara[], somebody = maskedName): NaraNames {
   const index = indexNames(naras);
   const byName = new Map(naras.map((nara) => [nara.name, nara]));
+  const nameAmong = (others: Parameters<typeof displayName>[1], nara: string | NamedNara) => {
+    const found = typeof nara === "string" ? (byName.get(nara) ?? { name: nara }) : nara;
+    return found.name === maskedName ? asShownName(somebody) : displayName(found, others);
+  };
   const shownByName = new Map(
     naras.map((nara) => [nara.name, displayName(nara, nara.kind === "me" ? "nobody" : index)]),
   );
-  const resolve = (nara: string | NamedNara): NamedNara =>
-    typeof nara === "string" ? (byName.get(nara) ?? { name: nara }) : nara;
   const shownName = (nara: string | NamedNara): ShownName =>
-    (typeof nara === "string" && shownByName.get(nara)) || displayName(resolve(nara), index);
+    (typeof nara === "string" && shownByName.get(nara)) || nameAmong(index, nara);
   const kindOf = (name: string): NaraKind => byName.get(name)?.kind ?? "unknown";
   const rank = (item: string | { readonly name: string }): number =>
     ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
@@ -107,9 +114,12 @@ export function namesOf(naras: readonly KnownNara[]): NaraNames {
   let forWebsites: NaraNames | undefined;
   return {
     shownName,
-    bareName: (nara) => displayName(resolve(nara), "nobody"),
+    bareName: (nara) => nameAmong("nobody", nara),
     withoutNicknames() {
-      forWebsites ??= namesOf(naras.map((nara) => ({ ...nara, nickname: undefined })));
+      forWebsites ??= namesOf(
+        naras.map((nara) => ({ ...nara, nickname: undefined })),
+        somebody,
+      );
       return forWebsites;
     },
     kindOf,
@@ -124,11 +134,11 @@ export function namesOf(naras: readonly KnownNara[]): NaraNames {
 }
 
 /** Creates a reactive lookup for a list of naras that changes. */
-export function createNames(list: () => readonly KnownNara[]): NaraNames {
+export function createNames(list: () => readonly KnownNara[], somebody: string): NaraNames {
   // Compare by value. Neighbours change often, for example in their flair, and that should not
   // re-render every name.
   const naras = createMemo(list, [], { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) });
-  return delegateTo(createMemo(() => namesOf(naras())));
+  return delegateTo(createMemo(() => namesOf(naras(), somebody)));
 }
 
 const delegateTo = (current: () => NaraNames): NaraNames => ({

@@ -8,7 +8,8 @@
  */
 
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
-import { type Accessor, createMemo, type ParentProps } from "solid-js";
+import { type Accessor, createMemo, type ParentProps, Show } from "solid-js";
+import { maskedName } from "../../app/gate/standing.ts";
 import {
   addressOf,
   isPage,
@@ -33,6 +34,7 @@ interface LinkProps extends ParentProps {
   readonly isCurrent?: boolean;
 }
 
+/** A link to a view. A nara whose name is masked has no views, so then only the text remains. */
 export const Link = (props: LinkProps) => {
   const { open, replace } = useViews();
   const href = useHref(
@@ -48,15 +50,17 @@ export const Link = (props: LinkProps) => {
     follow(props.view, props.subject, props.search);
   };
   return (
-    <a
-      href={href()}
-      class={props.class}
-      aria-label={props.label}
-      aria-current={props.isCurrent ? "page" : undefined}
-      onClick={onClick}
-    >
-      {props.children}
-    </a>
+    <Show when={props.subject !== maskedName} fallback={props.children}>
+      <a
+        href={href()}
+        class={props.class}
+        aria-label={props.label}
+        aria-current={props.isCurrent ? "page" : undefined}
+        onClick={onClick}
+      >
+        {props.children}
+      </a>
+    </Show>
   );
 };
 

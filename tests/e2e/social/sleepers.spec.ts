@@ -122,7 +122,7 @@ test("a tease waits for a sleeper through a restart, and so does its answer, unt
     await expect(neighbourLink(page, ben.name)).toHaveText("Ben");
     await expect(neighbours(page)).toHaveCount(3);
     await openView(page, `/nara/${ana.name}`);
-    await expect(page.getByRole("dialog")).toContainText("You haven't met yet.");
+    await expect(page.getByRole("dialog")).toContainText("This nara isn't here.");
     await expect(page.getByRole("dialog").locator(".creature")).toHaveCount(0);
     await expect(page.locator("body")).not.toContainText(/\bAna\b(?! Fern)/);
   });

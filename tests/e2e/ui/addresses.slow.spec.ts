@@ -30,8 +30,8 @@ test("a link to something unknown shows a message, even if the URL is malformed 
   page.on("pageerror", ({ message }) => errors.push(message));
   await visit(page, server.url);
   for (const [path, text] of [
-    ["/nara/<img src=x onerror=alert(1)>", "haven't met yet"],
-    ["/nara/%E0%", "haven't met yet"],
+    ["/nara/<img src=x onerror=alert(1)>", "isn't here"],
+    ["/nara/%E0%", "isn't here"],
     ["/network?nara=nobody", "About nobody: 0 events"],
     ["/network?event=unknown", "doesn't remember this event"],
     ["/post/unknown", "This postcard isn't in your album"],

@@ -113,6 +113,11 @@ function findViolation(sighting: Sighting): string | undefined {
   if (found.field === "name" && path === "inspectInvitation.from.name") return undefined;
   if (fate === "deleted" && tie === "friend" && isCorrespondence(path) && !isNickname(path))
     return undefined;
+  // A deleted friend keeps its name where another nara would be masked, as in a postcard's route.
+  const isFriendsName = tie === "friend" && found.field === "name";
+  if (isFriendsName && fate === "deleted" && /\.((hops|marks)\.nara|subjects)$/.test(path))
+    return undefined;
+  if (isFriendsName && path.endsWith(".friends.blocked.name")) return undefined;
   if (fate !== undefined) return `${what} that is ${fate}`;
 
   if (tie !== "stranger" || policy === "shown") return undefined;
@@ -371,7 +376,7 @@ function expectedFrom(name: string, moment: Moment): readonly { field: RegExp; p
       { field: /^nickname$/, path: "view.preferences.nickname" },
       { field: /^postcard$/, path: "view.postcards.home.message" },
     ];
-  if (fate === "blocked by the user")
+  if (fate === "blocked by the user" || (fate === "blocked by the operator" && tie === "friend"))
     return [{ field: /^name$/, path: "view.friends.blocked.name" }];
   if (fate === "deleted" && tie === "friend")
     return [

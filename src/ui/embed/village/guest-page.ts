@@ -25,7 +25,10 @@ export function createGuestPage(host: NaraConnection, catalogue: VillageCatalogu
       kind: kindOfNeighbour(nara),
     })),
   ];
-  const names = createNames(() => (client.host().status === "running" ? listNaras() : []));
+  const names = createNames(
+    () => (client.host().status === "running" ? listNaras() : []),
+    catalogue.common.somebody,
+  );
   return {
     client,
     catalogue,

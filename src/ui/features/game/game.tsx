@@ -22,7 +22,6 @@ import { useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { markMailRead } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { DeletedNotice } from "../moderation/moderation.tsx";
 import "./game.css";
 
 export const Game = (props: { readonly subject: string }) => {
@@ -35,11 +34,7 @@ export const Game = (props: { readonly subject: string }) => {
       title={texts.title(<FriendOrNaraName name={name()} friend={friend()} />)}
     >
       <Show when={friend()} fallback={<WithNeighbour name={props.subject} />}>
-        {(friend) => (
-          <Show when={friend().standing === "deleted"} fallback={<WithFriend friend={friend()} />}>
-            <DeletedNotice friend={friend()} />
-          </Show>
-        )}
+        {(friend) => <WithFriend friend={friend()} />}
       </Show>
     </Dialog>
   );

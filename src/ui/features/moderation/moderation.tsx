@@ -3,12 +3,20 @@
  * or an event's text to the server's operator.
  */
 import { useLocation } from "@solidjs/router";
-import { createResource, createSignal, type ParentProps, Show } from "solid-js";
+import {
+  type Component,
+  createResource,
+  createSignal,
+  Match,
+  type ParentProps,
+  Show,
+  Switch,
+} from "solid-js";
 import type { AbuseReportSelection } from "../../../app/services/abuse-reports.ts";
 import type { FriendView } from "../../../app/view/view.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { findBlocked, useFriendName } from "../../contacts/friend-names.ts";
+import { findBlocked, useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link } from "../../navigation/navigation.tsx";
@@ -25,7 +33,7 @@ export interface NamedKey {
 }
 
 /**
- * A button that blocks or unblocks a nara.
+ * A button that blocks or unblocks a nara. For the operator's block, an explanation replaces it.
  * @param props.children additional buttons for the same row
  */
 export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => {
@@ -35,27 +43,58 @@ export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => 
   const isBlocked = (): boolean => findBlocked(client.view, props.nara.key) !== undefined;
   const toggle = () => feedback.request("block", [props.nara.key, props.nara.name, !isBlocked()]);
   return (
-    <div class="stack blocking">
-      <div class="buttons">
-        <button type="button" onClick={toggle}>
-          {isBlocked() ? texts.unblock : texts.block}
-        </button>
-        {props.children}
+    <Show
+      when={!findBlocked(client.view, props.nara.key)?.isByOperator}
+      fallback={<p role="status">{texts.isBlockedByOperator}</p>}
+    >
+      <div class="stack blocking">
+        <div class="buttons">
+          <button type="button" onClick={toggle}>
+            {isBlocked() ? texts.unblock : texts.block}
+          </button>
+          {props.children}
+        </div>
+        <p class="help" role="status">
+          {isBlocked() && texts.isBlocked}
+        </p>
+        <Feedback feedback={feedback} />
       </div>
-      <p class="help" role="status">
-        {isBlocked() && texts.isBlocked}
-      </p>
-      <Feedback feedback={feedback} />
-    </div>
+    </Show>
   );
 };
 
-/** All that a profile or a conversation shows of a blocked nara. */
+/** All that a sheet shows of a blocked nara. */
 export const BlockedSheet = (props: { readonly nara: NamedKey }) => (
-  <Dialog id="blocked" title={useTexts("friendship").blockedNara}>
+  <Dialog id="blocked" title={useTexts("titles").blockedNara}>
     <BlockButton nara={props.nara} />
   </Dialog>
 );
+
+type NaraSheet = Component<{ readonly subject: string }>;
+
+/**
+ * Wraps a sheet whose subject is a nara, and replaces it while that nara is blocked or deleted.
+ *
+ * @param options.hasHistory keeps the sheet for a deleted friend, because it shows what the user keeps
+ */
+export const aboutNara =
+  (Sheet: NaraSheet, { hasHistory = false } = {}): NaraSheet =>
+  (props) => {
+    const { friend, blocked } = useSubject(() => props.subject);
+    const friendName = useFriendName();
+    return (
+      <Switch fallback={<Sheet subject={props.subject} />}>
+        <Match when={blocked()}>{(nara) => <BlockedSheet nara={nara()} />}</Match>
+        <Match when={!hasHistory && friend()?.standing === "deleted" && friend()}>
+          {(deleted) => (
+            <Dialog id="deleted" title={<bdi translate="no">{friendName(deleted())}</bdi>}>
+              <DeletedNotice friend={deleted()} />
+            </Dialog>
+          )}
+        </Match>
+      </Switch>
+    );
+  };
 
 /** Takes the place of the actions for a friend whose nara has been deleted. */
 export const DeletedNotice = (props: { readonly friend: FriendView }) => {
@@ -183,7 +222,9 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
     !client.lacks("reports") &&
     (nara === undefined || canReport({ ...nara, role: isOnlyForwarded ? "forwarder" : "author" }));
   const title = (): string =>
-    (hasForm() ? titles.views.report : titles.block)(names.shownName(props.name));
+    findBlocked(client.view, nara?.key)
+      ? titles.blockedNara
+      : (hasForm() ? titles.views.report : titles.block)(names.shownName(props.name));
 
   return (
     <Dialog id="report" title={title()}>

@@ -27,7 +27,7 @@ export type ProfileSubject = ReturnType<typeof createProfileSubject>;
 export function createProfileSubject(subject: () => string) {
   const { appearanceOf, client, introduceResident, names } = usePage();
   const { view } = client;
-  const { name, friend, blocked } = useSubject(subject);
+  const { name, friend } = useSubject(subject);
   const isMe = (): boolean => subject() === view.me.name;
   const neighbour = () => {
     const found = friend();
@@ -44,7 +44,7 @@ export function createProfileSubject(subject: () => string) {
     return nara === undefined || !isPersonalityKnown(nara);
   };
   const [elsewhere] = createResource(
-    () => lacksAppearance() && !blocked() && !client.lacks("embeds") && name(),
+    () => lacksAppearance() && !client.lacks("embeds") && name(),
     fetchFromServer,
   );
   const lookup = () =>
@@ -104,7 +104,7 @@ export function createProfileSubject(subject: () => string) {
     withKey,
     relation,
     /** The server's response does not pass the worker, and may be about a blocked key. */
-    blocked: () => blocked() ?? findBlocked(view, withKey()?.publicKey),
+    blocked: () => findBlocked(view, withKey()?.publicKey),
     /** Whether the user's nara knows it, without a lookup. */
     isKnown: (): boolean => known() !== undefined,
     /** The state of the lookup of a nara without an appearance. Undefined if nothing was found. */

@@ -132,7 +132,7 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
     const remote = props.subject.lookup();
     if (remote === "searching") return texts.searching;
     if (remote === "failed") return texts.searchFailed;
-    if (remote === undefined) return texts.notMet;
+    if (remote === undefined) return texts.notHere;
     return remote.isOnline ? texts.notMet : texts.asleep;
   };
   return (

@@ -385,13 +385,18 @@ const BlockedNaras = () => {
             <div class="setting blocked-nara">
               <Face name={nara.name} appearance={nara.card} size={36} />
               <span translate="no">{blockedName(names, nara)}</span>
-              <button
-                type="button"
-                onClick={() => void feedback.request("block", [nara.key, nara.name, false])}
+              <Show
+                when={!nara.isByOperator}
+                fallback={<small class="soft">{texts.byOperator}</small>}
               >
-                {texts.unblock}
-                {hiddenWords(` ${blockedName(names, nara)}`)}
-              </button>
+                <button
+                  type="button"
+                  onClick={() => void feedback.request("block", [nara.key, nara.name, false])}
+                >
+                  {texts.unblock}
+                  {hiddenWords(` ${blockedName(names, nara)}`)}
+                </button>
+              </Show>
             </div>
           )}
         </For>

@@ -19,7 +19,7 @@ import { useTexts } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { daysBetween } from "../../../context/time.ts";
 import { Link } from "../../../navigation/navigation.tsx";
-import { BlockedSheet, DeletedNotice } from "../../moderation/moderation.tsx";
+import { DeletedNotice } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";
 
@@ -42,7 +42,7 @@ export const Conversation = (props: { readonly subject: string }) => {
 const ConversationDialog = (props: { readonly subject: string }) => {
   const { names } = usePage();
   const texts = useTexts("letters");
-  const { name, friend, blocked } = useSubject(() => props.subject);
+  const { name, friend } = useSubject(() => props.subject);
   const profileSubject = (): string => {
     const found = friend();
     return found ? subjectOf(found) : props.subject;
@@ -54,7 +54,7 @@ const ConversationDialog = (props: { readonly subject: string }) => {
       </Show>
     </Link>
   );
-  const Letters = () => (
+  return (
     <Dialog id="letters" class="conversation" title={title}>
       <Show
         when={friend()?.key}
@@ -64,11 +64,6 @@ const ConversationDialog = (props: { readonly subject: string }) => {
         {(_key) => <Show when={friend()}>{(found) => <Exchange friend={found()} />}</Show>}
       </Show>
     </Dialog>
-  );
-  return (
-    <Show when={blocked()} fallback={<Letters />}>
-      {(nara) => <BlockedSheet nara={nara()} />}
-    </Show>
   );
 };
 

@@ -174,7 +174,9 @@ const GameLine = (props: { readonly entry: GameEntry; readonly friend: FriendVie
       : texts.turns[game.state](name);
   };
   const isPlayable = (): boolean =>
-    props.entry.game.id === props.friend.game?.id && props.entry.game.state !== "their turn";
+    props.friend.standing !== "deleted" &&
+    props.entry.game.id === props.friend.game?.id &&
+    props.entry.game.state !== "their turn";
   return (
     <p class="quiet-line">
       <Prose text={text()} />{" "}
