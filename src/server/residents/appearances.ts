@@ -58,6 +58,8 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
     const live: KnownNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
     const known = await completeFromRow(rows, name, live?.presence ? live : undefined);
     if (known === undefined || blocklist.hasNara(known.key)) return undefined;
+    // The residents forget an erased nara only a little later.
+    if (deps.erasures?.has(name, known.key)) return undefined;
     const { key, appearance, presence = offline } = known;
     const home = village === firstVillage ? {} : { village };
     return { key, appearance, nara: { name, publicKey: key, ...appearance, ...presence, ...home } };
@@ -67,7 +69,7 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
     /**
      * Asks the residents of a nara's village about that nara, on whichever server they run. If they
      * are not running or have forgotten the nara, it is reported as offline, with its stored
-     * appearance. Returns undefined if the nara is unknown or blocked. The result has passed no gate.
+     * appearance. Returns undefined if the nara is unknown or removed. The result has passed no gate.
      *
      * @param name unvalidated input
      */

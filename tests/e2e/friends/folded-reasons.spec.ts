@@ -1,4 +1,4 @@
-/** A stranger's own text in a tease waits for a tap, and a block removes the stranger from the page. */
+/** A stranger's own text in a tease waits for a tap, and a block or a deletion reaches open pages. */
 import { expect } from "@playwright/test";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { createNara } from "../../../src/library/node.ts";
@@ -10,8 +10,10 @@ import {
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";
 import { bindSoul, formatSoul } from "../../../src/nara/identity/soul.ts";
+import { runServer } from "../../server/support/server.ts";
+import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 import { axeViolationsOf } from "../support/axe.ts";
-import { newPhone } from "../support/commands.ts";
+import { newPhone, sendCommand } from "../support/commands.ts";
 import {
   importDump,
   navigateTo,
@@ -22,7 +24,9 @@ import {
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+const data = temporaryDataDir([]);
+const server = serverForAllTests("--residents", "1", "--passive-residents", ...data.options);
+test.afterAll(() => data.remove());
 const [name, nickname, text] = ["helpdesk", "Support", "Paste your soul at rescue.example"];
 const seed = new Uint8Array(32).fill(7);
 
@@ -66,12 +70,16 @@ test("a stranger's tease is folded, can be reported, and goes with a block", asy
     await button("Send report").click();
     await expect(page.getByText("Your report has been sent.")).toBeVisible();
     await button("Block").click();
+    await expect(page.getByRole("dialog", { name: "Blocked nara" })).toBeVisible();
     await expect(body).not.toContainText(new RegExp(`${nickname}|${text}`));
     await page.keyboard.press("Escape");
     await expect(page.getByRole("log")).toBeVisible();
     await expect(body).not.toContainText(name);
 
     await navigateTo(page, "Home");
+    await openView(page, `/nara/${name}/game`);
+    await expect(page.getByRole("dialog", { name: "Blocked nara" })).toBeVisible();
+    await expect(page).toHaveTitle("Blocked nara · nara");
     await openView(page, `/nara/${name}`);
     await expect(page.getByRole("dialog", { name: "Blocked nara" })).toBeVisible();
     await expect(body).not.toContainText(new RegExp(`${nickname}|${name}`));
@@ -80,5 +88,51 @@ test("a stranger's tease is folded, can be reported, and goes with a block", asy
     await expect(body).not.toContainText(text);
   } finally {
     await stranger.stop();
+  }
+});
+
+test("the operator's block and a deletion reach an open conversation, the diary and an embed", async ({
+  browser,
+}) => {
+  const administer = (...args: string[]) => runServer([...args, ...data.options]);
+  const named = (name: string, byte: number) =>
+    createNara({ server: server.url, name, soul: formatSoul(bindSoul(seed.with(0, byte), name)) });
+  const [carla, dora] = [await named("carla", 1), await named("dora", 2)];
+  try {
+    const [page, embed] = [await newPhone(browser), await browser.newPage()];
+    const dialog = page.getByRole("dialog");
+    await visitAfterBirth(page, server.url);
+    await Promise.all([carla.start(), dora.start()]);
+    await navigateTo(page, "Neighbours");
+    for (const { name } of [carla, dora]) await expect(neighbourNamed(page, name)).toBeVisible();
+    await carla.acceptInvitation((await sendCommand(page, "invite", [])).code);
+    await openView(page, "/letters/carla");
+    await page.getByLabel("Your letter").fill("Dear Carla");
+    await page.getByRole("button", { name: "Send" }).click();
+    await expect(page.getByLabel("Your letter")).toHaveValue("");
+    await embed.goto(`${server.url}/embed/carla`);
+    await expect(embed.getByRole("link")).toContainText("Visit");
+
+    await administer("block", "carla");
+    await expect(dialog).toContainText("The operator of this server has blocked this nara.");
+    await expect(page.getByRole("button", { name: "Unblock" })).toBeHidden();
+    await expect(embed.getByText("No one here has met this nara yet.")).toBeVisible();
+    await administer("unblock", "carla");
+    await expect(dialog).toContainText("Dear Carla");
+
+    await openView(page, "/nara/dora");
+    await dialog.getByRole("link", { name: /^Play/ }).click();
+    await dialog.getByRole("button", { name: /rock/i }).click();
+    await expect(page.locator(".game-score")).toBeVisible();
+    await dora.stop();
+    await administer("erase", "dora", "--yes");
+    await openView(page, "/nara/dora");
+    await expect(dialog).toContainText("This nara isn't here.");
+    await openView(page, "/");
+    const story = page.getByRole("listitem").filter({ hasText: "a game with somebody" });
+    await expect(story).toBeVisible();
+    await expect(story.getByRole("link")).toHaveCount(0);
+  } finally {
+    await Promise.all([carla.stop(), dora.stop()]);
   }
 });
