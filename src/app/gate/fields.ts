@@ -63,10 +63,9 @@ const formed =
 
 const matching = (form: RegExp): TextRule => formed((text) => (form.test(text) ? text : ""));
 
-export const emojiIn = (text: string): string =>
-  text.replace(/(?!\p{VS}|\u200d|\p{Emoji_Modifier})\P{Extended_Pictographic}/gu, "");
-
-const emoji = formed(emojiIn);
+const emoji = formed((text) =>
+  text.replace(/(?!\p{VS}|\u200d|\p{Emoji_Modifier})\P{Extended_Pictographic}/gu, ""),
+);
 const naraId = matching(/^[1-9A-HJ-NP-Za-km-z]{42,44}$/);
 const eventId: TextRule = (id) => (/^[\da-f]+$/.test(id) ? id : "");
 const colour: TextRule = (text, { author }) =>
@@ -92,6 +91,12 @@ const welcomed =
 function welcomesUnnamed(text: string, writer: NaraReference, field: Field): boolean {
   const name = welcomed.exec(text)?.[0];
   return name !== undefined && !field.mayName(name) && field.standingOf(writer) === "resident";
+}
+
+/** A trend is named after its founder, and anybody may follow it, or make a founder up. */
+function hidesTrend({ record, mayName, exists }: Field): boolean {
+  const founder = founderOf(String(record.trend ?? ""));
+  return founder !== "" && !(mayName(founder) && exists(founder));
 }
 
 const rules = {
@@ -148,13 +153,8 @@ const rules = {
       character.replace(/./g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`),
     ),
 
-  /** A trend is named after its founder, and anybody may follow it, or make a founder up. */
-  trend(trend, field) {
-    const founder = founderOf(trend);
-    if (field.mayName(founder) && field.exists(founder)) return trend;
-    field.set({ trendEmoji: "" });
-    return "";
-  },
+  trend: (trend, field) => (hidesTrend(field) ? "" : trend),
+  trendEmoji: (text, field) => (hidesTrend(field) ? "" : emoji(text, field)),
   /** The ledger holds only kinds that this nara has declared. The trace also shows dropped events. */
   serviceKind: (kind, { record }) => (record.isHearsay === true ? maskedName : kind),
   /** The sender chooses the id of a nara, and that of an event until it is verified. */
@@ -169,7 +169,6 @@ const rules = {
     !record.signature || stamps.some((known) => known === stamp) ? stamp : stamps[0],
   emoji,
   flair: emoji,
-  trendEmoji: emoji,
   primary: colour,
   secondary: colour,
   version: matching(/^\d{1,4}(\.\d{1,4}){1,3}$/),

@@ -71,9 +71,14 @@ test("a hop has only a known stamp, because the next carrier can replace it", ()
 
 test("a trend is named only after a known nara, or a generated name", () => {
   const trends = ["custom", generateName("away"), "paste_your_soul", "muted"];
-  const naras = trends.map((founder) => ({ name: "friend", trend: `${founder}-style` }));
+  const naras = trends.map((founder) => ({
+    name: "custom",
+    trend: `${founder}-style`,
+    trendEmoji: "Tap 🎉",
+  }));
   const admitted = gateOf("folded").admit({ naras }).naras;
   expect(admitted.map(({ trend }) => trend !== "")).toEqual([true, true, false, false]);
+  expect(admitted.map(({ trendEmoji }) => trendEmoji)).toEqual(["🎉", "🎉", "", ""]);
 });
 
 test("a deleted friend keeps its letters and its name, and loses its nickname and its place", () => {

@@ -23,8 +23,7 @@
 import { BoundedMap } from "../base/bounded-map.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, KnownAppearance } from "../base/ports.ts";
-import type { ClaimError, KeySource } from "./key-claims.ts";
-import { type createKeyring, type IdOwner, type Keyring, maxPins } from "./keyring.ts";
+import { type IdOwner, type KeyClaims, type Keyring, maxPins } from "./keyring.ts";
 
 const sourcesByRank = ["status", "server", "card", "cache"] as const;
 export type AppearanceSource = (typeof sourcesByRank)[number];
@@ -39,24 +38,7 @@ export interface AppearanceChange {
 }
 
 /** The keys and appearances of the known naras. */
-export interface Directory extends Keyring {
-  /**
-   * Reports that a source has given a name this key and id, and pins what follows from that. Returns
-   * an error if the claim is rejected. The caller must have verified the source's signature.
-   *
-   * @param id ignored if it is empty or too long
-   * @param source default: `howdy`, a message that signs all three
-   */
-  pin(
-    name: string,
-    id: string | undefined,
-    publicKey: string,
-    source?: KeySource,
-  ): ClaimError | undefined;
-  /** A dry run of `pin`: returns the same result without changing or recording anything. */
-  checkPin: Directory["pin"];
-  /** Removes a nara's key and id. This nara's own are never removed. */
-  forget(name: string): void;
+export interface Directory extends Keyring, KeyClaims {
   /**
    * Records what a source says about a nara's appearance. The fields that the offer omits stay as
    * the same source has stated them before.
@@ -85,10 +67,7 @@ const unknownAppearance = {
 };
 
 /** Adds the appearances to a keyring. */
-export function createDirectory(
-  keyring: ReturnType<typeof createKeyring>,
-  log?: ErrorLog,
-): Directory {
+export function createDirectory(keyring: Keyring & KeyClaims, log?: ErrorLog): Directory {
   /** Has room for all pinned names, and for as many whose key is yet to be pinned. */
   const offersByName = new BoundedMap<string, Offers>(2 * maxPins);
   const changes = createListeners<AppearanceChange>(log);

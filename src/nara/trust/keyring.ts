@@ -7,7 +7,6 @@ import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
 import { createTieredStore, isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
-import type { Directory } from "./directory.ts";
 import {
   decideClaim,
   type KeyClaim,
@@ -68,6 +67,27 @@ export interface Keyring {
   readonly size: number;
 }
 
+/** The members of the directory that change keys. */
+export interface KeyClaims {
+  /**
+   * Reports that a source has given a name this key and id, and pins what follows from that. Returns
+   * an error if the claim is rejected. The caller must have verified the source's signature.
+   *
+   * @param id ignored if it is empty or too long
+   * @param source default: `howdy`, a message that signs all three
+   */
+  pin(
+    name: string,
+    id: string | undefined,
+    publicKey: string,
+    source?: KeySource,
+  ): ClaimError | undefined;
+  /** A dry run of `pin`: returns the same result without changing or recording anything. */
+  checkPin: KeyClaims["pin"];
+  /** Removes a nara's key and id. This nara's own are never removed. */
+  forget(name: string): void;
+}
+
 /**
  * The capacity of the keyring. It exceeds `maxLives` (life/lives.ts), so that a nara's key is not
  * evicted while its uptime is still tracked.
@@ -117,7 +137,7 @@ export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
   { tierOf = () => "new", erasures, storedKeyOf, log }: KeyringOptions = {},
-): Keyring & Pick<Directory, "pin" | "checkPin" | "forget"> {
+): Keyring & KeyClaims {
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
   const pinListeners = createListeners<IdOwner & { source: KeySource }>(log);
@@ -262,7 +282,7 @@ export async function verifyListAndConfirmName(
   {
     directory,
     crypto,
-  }: { directory: Pick<Directory, "keyOf" | "pin">; crypto: Pick<Crypto, "verify"> },
+  }: { directory: Pick<Keyring & KeyClaims, "keyOf" | "pin">; crypto: Pick<Crypto, "verify"> },
   name: string,
   claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
 ): Promise<boolean> {

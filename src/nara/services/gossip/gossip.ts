@@ -113,15 +113,18 @@ export const gossipService = builtInService({
       certainPresenceOf: presence.certainPresenceOf,
       recentReports: presence.recentReports,
     };
-    const contentsAt = createZineContents(nara.ledger, author);
-    const isOwnOrInteraction = (event: SyncEvent): boolean =>
-      event.emitter === nara.me.name || isInteraction(event);
-    const interactionsAt = createZineContents(
-      {
-        mayShare: nara.ledger.mayShare,
-        since: (sinceNs) => nara.ledger.since(sinceNs).filter(isOwnOrInteraction),
-      },
-      author,
+    /** Go naras get their own selection, because they must learn that a blocked nara has left. */
+    const selectForOurs = (isWanted: (event: SyncEvent) => boolean): ZineSelection => {
+      const { mayShare, mentionsBlocked, since } = nara.ledger;
+      const isShown = (event: SyncEvent): boolean => !mentionsBlocked(event);
+      return createZineContents(
+        { mayShare, since: (sinceNs) => since(sinceNs).filter(isWanted).filter(isShown) },
+        { ...author, recentReports: () => presence.recentReports().filter(isShown) },
+      );
+    };
+    const contentsAt = selectForOurs(() => true);
+    const interactionsAt = selectForOurs(
+      (event) => event.emitter === nara.me.name || isInteraction(event),
     );
     /** Without the plaza, only a heartbeat in a zine shows our naras that this nara is one of them. */
     const isIntroduction = (event: SyncEvent): boolean =>
@@ -150,8 +153,7 @@ export const gossipService = builtInService({
     const selectionFor = (receiver: string): ZineSelection => {
       if (nara.lives.mayBeGoNara(receiver) && !isInIsolatedVillage(nara.mesh))
         return contentsForGoAt;
-      const select = needsOnlyInteractions(receiver) ? interactionsAt : contentsAt;
-      return (nowNs) => select(nowNs).filter(({ event }) => !nara.ledger.mentionsBlocked(event));
+      return needsOnlyInteractions(receiver) ? interactionsAt : contentsAt;
     };
 
     /** Returns the events that a zine for `receiver` would contain now. */
