@@ -8,6 +8,7 @@ import type { Cancel, Crypto, ErasedNaras, SignatureClaim } from "../base/ports.
 import { createTieredStore, isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import {
+  type ClaimError,
   decideClaim,
   type KeyClaim,
   type KeyRecord,
