@@ -116,7 +116,6 @@ const naraAndApp = sources("nara/", "app/");
 
 /** Logic that the nara and the page must share. These files import only types and texts. */
 const naraFilesForPages = sources(
-  "app/gate/standing.ts",
   "nara/codec/written-text.ts",
   "nara/events/quips.ts",
   // The first screen must not import this file, because its word lists are large.
@@ -126,6 +125,7 @@ const naraFilesForPages = sources(
   "app/activity/(?:activity|journeys).ts",
   "app/view/(?:absent-neighbour|album-items|view-parts).ts",
   "app/base/(?:appearance-schema|characters|regulars|rounding).ts",
+  "app/gate/standing.ts",
   "app/services/dreams/places.ts",
   "app/services/friends/letter-limit.ts",
   "app/services/recall/event-filter.ts",
@@ -259,6 +259,7 @@ export const importRules: Rule[] = [
     "the relay uses only the protocol's wire formats, identity and utilities",
     sources("relay/"),
     [forRelay, anyPackage],
+    [sources("app/gate/standing.ts")],
   ),
   ...allowOnly("the simulation uses neither the app nor Node", sources("simulation/"), [
     sources("simulation/", "nara/", "adapters/clock.ts"),

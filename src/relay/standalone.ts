@@ -4,7 +4,6 @@
  */
 
 import { createSystemClock } from "../adapters/clock.ts";
-import { defaultStrangerPolicy } from "../app/gate/standing.ts";
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
 import { scopeClock } from "../nara/base/scoped-clock.ts";
@@ -80,7 +79,7 @@ export function startStandaloneRelay(
       certificate,
       routes: createNoRecoveryRoutes(rules),
       capabilities: new Set(["mesh"]),
-      strangers: defaultStrangerPolicy,
+      strangers: "folded",
       operator: {},
       diagnostics: {
         ...options,

@@ -1,6 +1,7 @@
 /** What a sender is told about a letter stays true through blocks, restarts and lost responses. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { friendsService } from "../../../src/app/services/friends/friends.ts";
 import { err } from "../../../src/nara/base/result.ts";
 import { markMailboxRestored } from "../../../src/server/api/mail.ts";
 import { tables } from "../../../src/server/store/tables.ts";
@@ -52,7 +53,9 @@ async function startFriends() {
     },
     /** Returns Ben's messages, each with its state and with whether Ana has it. */
     async outcomes() {
-      const received = new Set((await done(ana.historyWith(benKey), 0)).map(({ id }) => id));
+      // `historyWith` would refuse during a block.
+      const { conversations } = ana.runtime.apiOf(friendsService);
+      const received = new Set(conversations.with(benKey).all.map(({ id }) => id));
       return (await done(ben.historyWith(anaKey), 0))
         .filter(({ isMine, type }) => isMine && type !== "accept")
         .map(({ id, state }) => ({ id, state, hasArrived: received.has(id) }));
