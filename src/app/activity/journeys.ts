@@ -117,7 +117,6 @@ export const fromReturnedCard = (card: CompletedPostcard, myName: string): SeenC
   atMs: card.homeAtMs,
   actor: myName,
   isMine: true,
-  isHearsay: false,
   card,
 });
 

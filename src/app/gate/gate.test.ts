@@ -27,7 +27,7 @@ const gateOf = (policy: StrangerPolicy) =>
   });
 
 const tease = (actor: string, reason: string, isHearsay = false) =>
-  ({ type: "tease", actor, target: "me", reason, isHearsay }) as const;
+  ({ type: "tease", actor, target: "me", reason, isMine: true, isHearsay }) as const;
 
 test("a text field without a rule does not compile", () => {
   // @ts-expect-error

@@ -189,6 +189,7 @@ function authorOf(record: Data, key: string | undefined, judge: Judge): Visibili
     return from.role === "author" ? authorOf(from, keyIn(from), judge) : judge.of({});
   // A voter whose name is unknown has only the id that somebody has given it.
   if (name === undefined) return "name" in record ? judge.of({}) : undefined;
-  const isProven = record.isHearsay === false || record.verification === "signed";
+  // Activities and ledger events say whether they are proven. Bare facts do not.
+  const isProven = "isMine" in record ? !record.isHearsay : record.verification === "signed";
   return actor === undefined || isProven ? judge.named(name) : judge.of({});
 }
