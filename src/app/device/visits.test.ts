@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { ok } from "../../nara/base/result.ts";
 import { createTimers } from "../../nara/runtime/timers.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
@@ -34,13 +35,20 @@ function openPage(
     view.activities = [...view.activities, activity];
     for (const watcher of watchers) watcher({ activities: view.activities });
   };
+  /** What the own-clout service knows. Undefined `opinions` never arrive. */
+  const clout: { isCurrent: boolean; opinions?: readonly object[] } = { isCurrent: false };
+  const run = () => (clout.opinions ? ok(clout.opinions) : new Promise(() => {}));
   const timers = createTimers(clock, console);
   const service = visitsService(values).setup(
     { me: { id }, clock, ...timers } as never,
     {
       feed: { add },
       history: { isChecked: () => true },
-      ownClout: { follow() {} },
+      ownClout: {
+        follow() {},
+        views: { clout: () => clout },
+        commands: { listOpinionsOfMe: { run } },
+      },
     } as never,
   );
   service.record({ view: () => view, watch });
@@ -48,6 +56,11 @@ function openPage(
   const visits = {
     async last() {
       const result = await service.commands.readLastVisit.run();
+      return result.ok ? result.value : undefined;
+    },
+    async opinions(known: Partial<typeof clout>) {
+      Object.assign(clout, known);
+      const result = await service.commands.recallOpinionsOfMe.run();
       return result.ok ? result.value : undefined;
     },
     stop() {
@@ -143,4 +156,23 @@ test("another nara's visit, an invalid entry and a storage failure all read as n
   values.failWith("no space");
   expect(await openPage(clock, values).visits.last()).toBeNull();
   await clock.advance(minuteMs);
+});
+
+test("the residents' last opinions stand in until current ones are there", async () => {
+  const [clock, values] = [createVirtualClock(), createMemoryValues()];
+  const lumi = { name: "lumi", points: 6.7, isGuess: false, cause: "postcard" };
+  const ben = { ...lumi, name: "ben", isGuess: true };
+  const first = openPage(clock, values).visits;
+  expect(await first.opinions({ isCurrent: true, opinions: [lumi, ben] })).toEqual([lumi, ben]);
+
+  const { visits } = openPage(clock, values);
+  const last = [{ name: "lumi", points: 6.7 }];
+  expect(await visits.opinions({})).toEqual(last);
+  expect(await visits.opinions({ isCurrent: true, opinions: [] })).toEqual(last);
+  expect(await visits.opinions({ opinions: [ben] })).toEqual(last);
+  await visits.opinions({ opinions: [{ ...lumi, points: 0, cause: "nothing" }] });
+  expect(await visits.opinions({ opinions: [] })).toEqual([]);
+  expect(await openPage(clock, values, { id: "other" }).visits.opinions({ opinions: [] })).toEqual(
+    [],
+  );
 });

@@ -1,7 +1,7 @@
 /**
  * The service that persists a bounded summary of the user's last visit to the app: its end, and the
  * latest interactions, which the page displays until the neighbours have supplied them again. The
- * service also caches the nara's clout.
+ * service also caches the figures of Home: the nara's own clout, and the residents' opinions of it.
  */
 
 import * as v from "valibot";
@@ -14,6 +14,7 @@ import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import { activityFeedService } from "../activity/feed.ts";
 import type { KeyValueStore } from "../base/app-ports.ts";
+import type { CloutOpinion } from "../services/own-clout/opinions.ts";
 import { ownCloutService, ownCloutView } from "../services/own-clout/own-clout.ts";
 import { isConnected, type NaraView, type NaraViewDelta } from "../view/view-parts.ts";
 
@@ -46,6 +47,11 @@ const lastVisit = v.object({
 });
 export type LastVisit = Omit<v.InferOutput<typeof lastVisit>, "news">;
 
+const storedOpinions = v.array(v.object({ name: text, points: v.number() }));
+/** What an opinion was when it was last counted. */
+export type LastOpinion = v.InferOutput<typeof storedOpinions>[number];
+type Opinions = readonly (CloutOpinion | LastOpinion)[];
+
 export const visitsService = (values: KeyValueStore) =>
   service({
     name: "visits",
@@ -53,6 +59,7 @@ export const visitsService = (values: KeyValueStore) =>
     setup(nara, { feed, history, ownClout }) {
       const naraId = nara.me.id;
       const cloutKey = `clout of ${naraId}`;
+      const opinionsKey = `opinions of ${naraId}`;
       const nowMs = (): number => msOf(nara.clock.nowNs());
       let cancelSave: Cancel | undefined;
       let stopWatching: Cancel | undefined;
@@ -70,6 +77,22 @@ export const visitsService = (values: KeyValueStore) =>
         news.forEach(feed.add);
         return summary;
       });
+
+      /** Only reported opinions are cached. They are the residents', so they name no person. */
+      const recallOpinions = async (): Promise<Opinions> => {
+        const stored = (await read(opinionsKey, storedOpinions)) ?? [];
+        const isCurrent = ownClout.views.clout()?.isCurrent;
+        if (!isCurrent && stored.length > 0) return stored;
+        const result = await ownClout.commands.listOpinionsOfMe.run();
+        if (!result.ok) return stored;
+        const reported = result.value.filter(({ isGuess }) => !isGuess);
+        if (reported.length === 0) return stored.length > 0 ? stored : result.value;
+        const telling = reported.flatMap(({ name, points, cause }) =>
+          cause === "nothing" ? [] : { name, points },
+        );
+        if (isCurrent) write(opinionsKey, telling);
+        return result.value;
+      };
 
       /**
        * Returns the news to save. Mail is stored with the user's data. An author whose key the server
@@ -119,6 +142,15 @@ export const visitsService = (values: KeyValueStore) =>
         commands: {
           /** Returns the summary of the last visit, or null if there is none. */
           readLastVisit: command({ takes: [], sends: false, run: async () => ok(await last) }),
+          /**
+           * Returns the opinions of this nara, highest first. The last known ones
+           * stand in while the nara catches up, or while no resident responds.
+           */
+          recallOpinionsOfMe: command({
+            takes: [],
+            sends: false,
+            run: async () => ok(await recallOpinions()),
+          }),
         },
       };
     },

@@ -63,8 +63,9 @@ export const privacy = {
   title: "Privacy",
   readOnly: { label: "Read-only mode", meaning: "Says chau, then only listens" },
   stealth: {
-    label: "Stealth mode",
-    meaning: "Hides its machine, mood, memory and coordinates",
+    label: "Hide technical details",
+    meaning:
+      "Keeps its machine, mood, memory and coordinates private. Others still see when it's awake",
   },
   webApi: {
     label: "Public web API",

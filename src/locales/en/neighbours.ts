@@ -224,7 +224,12 @@ export const clout = {
   ownObjection: (trait: BlindSpot["trait"]) =>
     `says your nara, who's ${traits[trait]} to keep count`,
   notKnown: "not known",
-  lastCount: (points: string) => `${points} when last counted`,
+  /** Replace `ownOpinion` and `ownView` while there is no current figure. */
+  states: {
+    lastKnown: "when last counted",
+    counting: "being counted",
+    offline: "counted once you're online",
+  },
   /** What the user can do to earn clout. */
   actions: {
     postcard: () => "Send a postcard",
@@ -269,6 +274,11 @@ export const clout = {
   givesYou: <Part>(name: Part, points: Part, isGuess: boolean) => [
     name,
     isGuess ? " may give you " : " gives you ",
+    points,
+  ],
+  lastGaveYou: <Part>(name: Part, points: Part, isGuess: boolean) => [
+    name,
+    isGuess ? " may have given you " : " last gave you ",
     points,
   ],
   /** `subject` is undefined for a nara's opinion of itself. */

@@ -62,8 +62,9 @@ export const privacy: typeof english.privacy = {
   title: "Privacidad",
   readOnly: { label: "Modo de solo lectura", meaning: "Dice chau y se limita a escuchar" },
   stealth: {
-    label: "Modo discreto",
-    meaning: "Oculta su máquina, su ánimo, su memoria y sus coordenadas",
+    label: "Ocultar detalles técnicos",
+    meaning:
+      "No publica su máquina, su ánimo, su memoria ni sus coordenadas. Se sigue viendo cuándo está en línea",
   },
   webApi: {
     label: "API web pública",

@@ -186,7 +186,11 @@ export const clout: typeof english.clout = {
   ownView: "según tu nara",
   ownObjection: (trait) => `según tu nara, que no lleva la cuenta ${traits[trait]}`,
   notKnown: "no se sabe",
-  lastCount: (points) => `${points} en el último recuento`,
+  states: {
+    lastKnown: "en el último recuento",
+    counting: "recuento en curso",
+    offline: "se contará cuando te conectes",
+  },
   actions: {
     postcard: () => "Envía una postal",
     tease: (name) => phrase`Bromea con ${name}`,
@@ -224,6 +228,7 @@ export const clout: typeof english.clout = {
   visit: (name) => phrase`Visitar a ${name}`,
   seeOpinions: "Mira qué piensan de ti",
   givesYou: (name, points, isGuess) => [name, isGuess ? " quizá te dé " : " te da ", points],
+  lastGaveYou: (name, points, isGuess) => [name, isGuess ? " quizá te daba " : " te daba ", points],
   verdict: (giver, verdict, subject, isGuess) =>
     phrase`${giver} ${plain(isGuess ? "probablemente " : "")}${plain(verdict)} ${subject ?? plain("sí")}`,
   verdicts: {

@@ -23,8 +23,8 @@ export interface NaraPreferences {
    */
   readonly readOnly: boolean;
   /**
-   * Whether the nara publishes only its identity, and nothing about its machine, mood, memory or
-   * coordinates.
+   * *Hide technical details* in the app: whether the nara publishes nothing about its machine, mood,
+   * memory or coordinates. Others still see when it is online.
    */
   readonly stealth: boolean;
   /**

@@ -51,7 +51,7 @@ test("the app is installable, and shows the neighbours of the last visit while o
   await app.goto(`${server.url}/?from=launcher`);
   expect(await naraNameOn(app)).toBe(name);
   await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
-  await expect(app.locator("[data-clout]")).toHaveText("not known");
+  await expect(app.getByRole("link", { name: /^Clout/ })).toContainText(/\d when last counted/);
   await app.getByRole("link", { name: "Neighbours", exact: true }).click();
   await expect(app.getByRole("region", { name: "Residents" })).toBeVisible();
   for (const width of [390, 1280]) {

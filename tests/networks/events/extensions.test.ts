@@ -62,7 +62,7 @@ test("a Go nara is sent no game, mail, custom message or search for a note", asy
   });
 });
 
-test("a custom request goes only to naras that run its service, even in stealth mode", async () => {
+test("a custom request goes only to naras that run its service, even if they hide details", async () => {
   const { alice, finish, knockAt } = await startVillage();
   expect(alice.neighbour("bob")?.status.extensions).toContain(knock.kind);
   expect(await finish(knockAt("bob"))).toMatchObject({ ok: true });

@@ -281,7 +281,7 @@ test("a nara that becomes read-only publishes a chau and nothing more, and retur
   expect(bob.view().neighbours.find(({ name }) => name === "ana")?.restarts).toBe(0);
 });
 
-test("in stealth mode, a newspaper contains only the name and appearance", async () => {
+test("with technical details hidden, a newspaper contains only the name and appearance", async () => {
   const { clock, naras, published, join } = startNaras(["ana", "bob"]);
   const [ana, bob] = naras;
   if (ana === undefined || bob === undefined) throw new Error("ana or bob is missing");

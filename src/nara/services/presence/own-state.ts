@@ -337,7 +337,7 @@ export function isBooting(self: {
 }
 
 /**
- * Strips a Status for stealth mode (a privacy preference), by removing host metrics, buzz,
+ * Strips a Status for the preference `stealth`, by removing host metrics, buzz,
  * chattiness, storage statistics, coordinates and observations. The host's uptime remains, because
  * receivers use it to detect replayed newspapers (newspaper.ts).
  */

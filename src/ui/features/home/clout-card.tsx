@@ -2,7 +2,8 @@
 
 import { createMemo, Index, Show } from "solid-js";
 import { tenthsOf } from "../../../app/base/rounding.ts";
-import type { CloutOpinion, OwnCloutView } from "../../../app/view/view.ts";
+import type { LastOpinion } from "../../../app/device/visits.ts";
+import type { CloutOpinion } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { listBlindSpots, maxBootstrapPeers } from "../../../worker/protocol.ts";
 import { Face } from "../../components/creature.tsx";
@@ -14,7 +15,7 @@ import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { useNextCreditMs } from "../post/album-items.ts";
-import { type CloutAction, chooseCloutAction, findExtremes, knownClout } from "./clout-model.ts";
+import { type CloutAction, chooseCloutAction, cloutStateOf, findExtremes } from "./clout-model.ts";
 
 /**
  * The card does not poll. But news takes a while to reach the neighbours, so after it has opened or
@@ -36,15 +37,15 @@ export const CloutCard = () => (
 const OwnClout = () => {
   const { view } = usePage().client;
   const texts = useTexts("clout");
-  const known = () => knownClout(view.clout, isCutOff(view));
-  const whoseOpinion = ({ cause }: OwnCloutView): string => {
-    const [blindSpot] = cause === "ignored" ? listBlindSpots(view.me.personality) : [];
+  const state = createMemo(() => cloutStateOf(view.clout, isCutOff(view)));
+  const whoseOpinion = (): string => {
+    const [blindSpot] = view.clout?.cause === "ignored" ? listBlindSpots(view.me.personality) : [];
     return blindSpot ? texts.ownObjection(blindSpot.trait) : texts.ownOpinion;
   };
+  const mark = (which = state()) => (which === "current" ? undefined : texts.states[which]);
   const note = () => {
     const { points = 0, cause } = view.clout ?? {};
     if (tenthsOf(points) === 0) return undefined;
-    if (!known()) return texts.lastCount(formatPoints(points));
     return cause && texts.because({ cause }, false);
   };
   return (
@@ -52,14 +53,14 @@ const OwnClout = () => {
       <span class="fact-label">
         <b>{texts.title}</b>
         <span class="clout-meaning"> {texts.meaning}</span>
-        <span class="clout-holder"> {texts.ownView}</span>{" "}
+        <span class="clout-holder"> {mark() ?? texts.ownView}</span>{" "}
         <span class="clout-aside">{texts.subjective}</span>
       </span>{" "}
-      <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
-        {known() ? formatPoints(view.clout?.points ?? 0) : texts.notKnown}
+      <span class="fact-value" data-clout={state()} aria-busy={!view.clout?.isCurrent}>
+        {view.clout ? formatPoints(view.clout.points) : "…"}
       </span>{" "}
       <span class="clout-notes">
-        <Show when={known()}>{(clout) => <span>{whoseOpinion(clout())}</span>}</Show>{" "}
+        <span>{mark() ?? whoseOpinion()}</span>{" "}
         <Show when={note()}>
           {(text) => (
             <span class="clout-cause">
@@ -81,25 +82,27 @@ const ExtremeOpinions = () => {
   const { view } = client;
   const texts = useTexts("clout");
   const openedAtMs = now();
-  const query = createQuery("listOpinionsOfMe", () => [], {
+  const query = createQuery("recallOpinionsOfMe", () => [], {
     key: "name",
     refetchOn() {
-      const { countedAtMs = 0 } = view.clout ?? {};
+      const { countedAtMs = 0, isCurrent } = view.clout ?? {};
       const actedAtMs = view.activities.findLast(({ actor }) => actor === view.me.name)?.atMs ?? 0;
       const changedAtMs = Math.max(countedAtMs, actedAtMs);
       const quietMs = now() - Math.max(openedAtMs, changedAtMs);
       // Follow the arrival of the first neighbours, but not the coming and going of a crowd.
       const firstNaras = Math.min(view.neighbours.length, maxBootstrapPeers);
-      return [changedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
+      const followUps = followUpDelaysMs.filter((delayMs) => quietMs > delayMs);
+      return [isCurrent, changedAtMs, firstNaras, followUps];
     },
   });
   const offersAction = useNoticeSlot("clout", () => {
-    const clout = isCutOff(view) ? undefined : knownClout(view.clout, false);
-    return clout !== undefined && tenthsOf(clout.points) <= 0 && !view.preferences.readOnly;
+    const isCurrent = cloutStateOf(view.clout, isCutOff(view)) === "current";
+    return isCurrent && tenthsOf(view.clout?.points ?? 0) <= 0 && !view.preferences.readOnly;
   });
   const extremes = createMemo(() => {
-    const opinions = query.error() || isCutOff(view) ? [] : findExtremes(query.value() ?? []);
-    const telling = opinions.filter(({ cause }) => cause !== "nothing");
+    const telling = findExtremes(query.value() ?? []).filter(
+      (opinion) => !("cause" in opinion && opinion.cause === "nothing"),
+    );
     if ((telling[0]?.points ?? 0) < minEarnedPoints) return [];
     return offersAction() ? telling.slice(0, 1) : telling;
   });
@@ -151,22 +154,25 @@ export const CloutSuggestion = () => {
 const viewsOfActions = { postcard: "post", tease: "nara", invite: "invite" } as const;
 
 /** The first sentence of an opinion's explanation, which links to the rest. */
-const Opinion = (props: { readonly of: CloutOpinion }) => {
+const Opinion = (props: { readonly of: CloutOpinion | LastOpinion }) => {
   const { client, names } = usePage();
   const texts = useTexts("clout");
+  const current = ({ of } = props) => ("cause" in of && !isCutOff(client.view) ? of : undefined);
   return (
     <NetworkLink select={{ tab: "opinions", giver: props.of.name, subject: client.view.me.name }}>
       <span class="clout-face">
         <Face name={props.of.name} size={32} />
       </span>
       <span>
-        {texts.givesYou(
+        {(current() ? texts.givesYou : texts.lastGaveYou)(
           <bdi translate="no">{names.shownName(props.of.name)}</bdi>,
           <b>{formatPoints(props.of.points)}</b>,
-          props.of.isGuess,
+          "isGuess" in props.of && props.of.isGuess,
         )}{" "}
         <small>
-          <Prose text={texts.because(props.of, !props.of.isGuess)} />
+          <Show when={current()} fallback={texts.states.lastKnown}>
+            {(opinion) => <Prose text={texts.because(opinion(), !opinion().isGuess)} />}
+          </Show>
         </small>
       </span>
     </NetworkLink>

@@ -1,6 +1,7 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { CloutOpinion } from "../../../app/view/view.ts";
-import { chooseCloutAction, findExtremes, knownClout } from "./clout-model.ts";
+import { chooseCloutAction, cloutStateOf, findExtremes } from "./clout-model.ts";
 
 const opinion = (name: string, points: number, more?: Partial<CloutOpinion>): CloutOpinion => ({
   name,
@@ -26,17 +27,20 @@ test("nobody is last if all opinions look the same", () => {
   expect(findExtremes([lumi, opinion("oda", 6.68)])).toEqual([lumi]);
 });
 
-test.each([
-  [5, "current", "online", true],
-  [5, "current", "offline", true],
-  [5, "cached", "online", true],
-  [5, "cached", "offline", false],
-  [0, "current", "online", true],
-  [0, "current", "offline", false],
-  [0, "cached", "online", false],
-])("whether %d points that are %s are known while %s is %s", (points, age, link, isKnown) => {
-  const clout = { points, countedAtMs: 1, isCurrent: age === "current" };
-  expect(knownClout(clout, link === "offline")).toBe(isKnown ? clout : undefined);
+test("any figure is shown, and is marked unless it is current and the nara is connected", () => {
+  const points = fc.oneof(fc.constant(0), fc.double({ min: -50, max: 50, noNaN: true }));
+  const clout = fc.record({ points, countedAtMs: fc.nat(), isCurrent: fc.boolean() });
+  fc.assert(
+    fc.property(clout, fc.boolean(), (given, isCutOff) => {
+      const isMarked = isCutOff || !given.isCurrent;
+      expect(cloutStateOf(given, isCutOff)).toBe(isMarked ? "lastKnown" : "current");
+    }),
+    { seed: 1 },
+  );
+});
+
+test("without a figure, the card says why", () => {
+  expect([cloutStateOf(null, false), cloutStateOf(null, true)]).toEqual(["counting", "offline"]);
 });
 
 const attentive = { agreeableness: 50, sociability: 50, chill: 50 };

@@ -1,28 +1,19 @@
 /** Decides what Home's clout card shows. */
 
-import { tenthsOf } from "../../../app/base/rounding.ts";
-import type {
-  CloutOpinion,
-  NeighbourView,
-  OwnCloutView,
-  Personality,
-} from "../../../app/view/view.ts";
+import type { NeighbourView, OwnCloutView, Personality } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { findIgnoringTrait } from "../../../worker/protocol.ts";
 
 /**
- * Returns the nara's own clout, unless it is not known. The last run's value stands in while the
- * nara catches up, but not if it cannot. Zero is also what an empty ledger yields, so it is shown
- * only if neighbours could have corrected it.
+ * Says what the card's figure is. Without one, as on a new device, the nara is `counting`, or it is
+ * `offline` and cannot count.
  */
-export function knownClout(
+export function cloutStateOf(
   clout: OwnCloutView | null,
   isCutOff: boolean,
-): OwnCloutView | undefined {
-  if (clout === null) return undefined;
-  const isKnown =
-    tenthsOf(clout.points) === 0 ? clout.isCurrent && !isCutOff : clout.isCurrent || !isCutOff;
-  return isKnown ? clout : undefined;
+): "current" | "lastKnown" | "counting" | "offline" {
+  if (clout === null) return isCutOff ? "offline" : "counting";
+  return clout.isCurrent && !isCutOff ? "current" : "lastKnown";
 }
 
 /**
@@ -31,7 +22,9 @@ export function knownClout(
  *
  * @param opinions highest first
  */
-export function findExtremes(opinions: readonly CloutOpinion[]): readonly CloutOpinion[] {
+export function findExtremes<
+  Opinion extends { readonly points: number; readonly isGuess?: boolean },
+>(opinions: readonly Opinion[]): readonly Opinion[] {
   const reported = opinions.filter(({ isGuess }) => !isGuess);
   const compared = reported.length >= 2 ? reported : opinions;
   const [most, least] = [compared[0], compared.at(-1)];
