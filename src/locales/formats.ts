@@ -1,6 +1,7 @@
 /** Number, duration and date formatting that all languages share. */
 
 import { tenthsOf } from "../app/base/rounding.ts";
+import { isWholeDay } from "../app/gate/days.ts";
 import { clamp } from "../nara/base/clamp.ts";
 
 export type TimeUnit = "s" | "min" | "h" | "days" | "years";
@@ -93,7 +94,7 @@ export const dateFormats = (dayLocale: string, clockLocale: string) => {
     time,
     /** "14:05:30". */
     timeWithSeconds: clock({ timeStyle: "medium" }),
-    /** "4 March 2026, 14:05". */
-    dateAndTime: (ms: number) => `${date(ms)}, ${time(ms)}`,
+    /** "4 March 2026, 14:05", or the date alone if only that is known. */
+    dateAndTime: (ms: number) => (isWholeDay(ms) ? date(ms) : `${date(ms)}, ${time(ms)}`),
   };
 };

@@ -8,7 +8,7 @@ import { postcardsService } from "../../nara/services/postcards/postcards.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 import { stashRecovered } from "../../nara/services/stash/messages.ts";
 import { trendsService } from "../../nara/services/trends.ts";
-import { isRegular } from "../base/regulars.ts";
+import { isRegular } from "../gate/regulars.ts";
 import type { Activity, EventActivity } from "./activity.ts";
 import { isGestureTo, isOneOf, maxGestureSenders, namesOf } from "./activity.ts";
 import { activityOf } from "./event-activity.ts";

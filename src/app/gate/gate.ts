@@ -4,7 +4,8 @@
  *
  * It knows no view. A field's name says what the field holds (fields.ts), and the record around it
  * says who wrote it: by a key, by a name, or else through the record that contains it. Only a
- * postcard and a reason can be folded. Any other free text of a stranger is removed.
+ * postcard and a reason can be folded. Any other free text of a stranger is removed. For pages and
+ * embeds, it also applies visit-times.ts.
  *
  * Invariants:
  * 1. Every field that holds a string has a rule, or the call of `admit` does not compile.
@@ -30,6 +31,7 @@ import {
   type Visibility,
   visibilityOf,
 } from "./standing.ts";
+import { blurVisits, type Witness } from "./visit-times.ts";
 
 export interface Gate {
   /** Returns what may be shown of the members of `data`, each of which counts as a field. */
@@ -52,11 +54,13 @@ type NestedIn<Members> = { [Name in keyof Members]: Exclude<Members[Name], strin
 export interface GateDeps {
   policy(): StrangerPolicy;
   tiesOf(nara: NaraReference): Ties;
+  /** Without it, all times stay exact. A program reads the signed events, which have them anyway. */
+  readonly visits?: { isPerson(name: string): boolean; wasThereAt(atMs: number): boolean };
 }
 
-export function createGate({ policy, tiesOf }: GateDeps): Gate {
+export function createGate({ policy, tiesOf, visits }: GateDeps): Gate {
   const open = (): ((data: object) => Admitted) => {
-    const judge = createJudge(policy(), tiesOf);
+    const judge = createJudge(policy(), tiesOf, visits);
     const own = judge.of({ isOwn: true });
     return (data) => admitRecord(data as Data, judge, own);
   };
@@ -83,7 +87,11 @@ const unlessOmitted = ({ value, isOmitted }: Admitted) => (isOmitted ? undefined
 type Judge = ReturnType<typeof createJudge>;
 
 /** Decides about naras during one call, in which the same names recur. */
-function createJudge(policy: StrangerPolicy, tiesOf: GateDeps["tiesOf"]) {
+function createJudge(
+  policy: StrangerPolicy,
+  tiesOf: GateDeps["tiesOf"],
+  visits: GateDeps["visits"],
+) {
   const byName = new Map<string, Visibility>();
   const of = (ties: Ties): Visibility => visibilityOf(standingOf(ties), policy);
   const named = (name: string): Visibility => {
@@ -91,7 +99,14 @@ function createJudge(policy: StrangerPolicy, tiesOf: GateDeps["tiesOf"]) {
     byName.set(name, visibility);
     return visibility;
   };
-  return { tiesOf, of, named };
+  const witness: Witness | undefined = visits && {
+    isStranger: (nara) =>
+      !["own", "friend", "resident"].includes(standingOf(tiesOf(nara))) &&
+      visits.isPerson(nara.name ?? ""),
+    standingOf: (name) => standingOf(tiesOf({ name })),
+    wasThereAt: visits.wasThereAt,
+  };
+  return { tiesOf, of, named, witness };
 }
 
 const hasFixedWords = (name: string): boolean =>
@@ -104,7 +119,9 @@ const isDeletedFriend = (ties: Ties): boolean =>
   ties.isFriend === true && standingOf(ties) === "deleted";
 
 /** @param enclosing applies unless the record says who wrote it */
-function admitRecord(record: Data, judge: Judge, enclosing: Visibility): Admitted {
+function admitRecord(given: Data, judge: Judge, enclosing: Visibility): Admitted {
+  const blurred = judge.witness && blurVisits(given, judge.witness);
+  const record = blurred ? { ...given, ...blurred } : given;
   const key = keyIn(record);
   const author = authorOf(record, key, judge) ?? enclosing;
   let isOmitted = key !== undefined && author.place === "no";

@@ -2,7 +2,10 @@
 
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
+import { browserBadge } from "../../nara/identity/flair.ts";
+import { intervalAt } from "../../nara/life/own-offline-intervals.ts";
 import { builtInService, type Service } from "../../nara/runtime/service.ts";
+import { presenceService } from "../../nara/services/presence/presence.ts";
 import { socialService, type TargetValidator } from "../../nara/services/social/social.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { createGate, type Gate } from "../gate/gate.ts";
@@ -18,47 +21,75 @@ export interface NaraGate extends Gate {
   onChange(listener: () => void): Cancel;
 }
 
-export const gateService: Service<NaraGate & { useContacts(contacts: Contacts): void }> =
-  builtInService({
-    name: "gate",
-    needs: { cache: naraCacheService, ports: appPorts, social: socialService },
-    setup({ me, keyring, mesh, eventGate }, { cache, social, ports: { strangerPolicy } }) {
-      const { changes } = eventGate;
-      let source: TiesSource = {
-        ownKey: me.publicKey,
-        records: cache.records,
-        removalOf: cache.removalOf,
-        pinnedKeyOf: keyring.keyOf,
-        residents: mesh.bootstrapPeers(),
-      };
-      const tiesOf = (nara: NaraReference) => findTies(source, nara);
-      const validateRecipient: TargetValidator = (name, key) => {
-        const { removal, isBlockedByUser } = tiesOf({ name, key });
-        if (isBlockedByUser) return err({ code: "blocked" });
-        const code = removal === "deleted" ? "erased-recipient" : "blocked-recipient";
-        return removal && err({ code, name });
-      };
+interface GateApi extends NaraGate {
+  /** Also hides when strangers came and went (gate/visit-times.ts). */
+  readonly forPages: NaraGate;
+  useContacts(contacts: Contacts): void;
+}
 
-      const gate = createGate({ policy: strangerPolicy.current, tiesOf });
-      eventGate.openBatch = gate.openBatch;
-      social.setTargetValidator(validateRecipient);
+export const gateService: Service<GateApi> = builtInService({
+  name: "gate",
+  needs: {
+    cache: naraCacheService,
+    ports: appPorts,
+    presence: presenceService,
+    social: socialService,
+  },
+  setup(
+    { me, keyring, lives, mesh, eventGate },
+    { cache, presence, social, ports: { strangerPolicy, isOnWebsite } },
+  ) {
+    const { changes } = eventGate;
+    let source: TiesSource = {
+      ownKey: me.publicKey,
+      records: cache.records,
+      removalOf: cache.removalOf,
+      pinnedKeyOf: keyring.keyOf,
+      residents: mesh.bootstrapPeers(),
+    };
+    const tiesOf = (nara: NaraReference) => findTies(source, nara);
+    const validateRecipient: TargetValidator = (name, key) => {
+      const { removal, isBlockedByUser } = tiesOf({ name, key });
+      if (isBlockedByUser) return err({ code: "blocked" });
+      const code = removal === "deleted" ? "erased-recipient" : "blocked-recipient";
+      return removal && err({ code, name });
+    };
 
-      cache.onRemoval(() => changes.notify());
-      mesh.onChange(() => {
-        if (source.residents === mesh.bootstrapPeers()) return;
-        source = { ...source, residents: mesh.bootstrapPeers() };
-        changes.notify();
-      });
-      return {
-        ...gate,
-        standingOf: (nara) => standingOf(tiesOf(nara)),
-        validateRecipient,
-        onChange: changes.add,
-        useContacts(contacts) {
-          source = { ...source, contacts };
-          contacts.onChange(() => changes.notify());
-        },
-        stop: strangerPolicy.onChange(() => changes.notify()),
-      };
-    },
-  });
+    /** Residents describe the absent naras. Without them, an undescribed nara may be a Go nara. */
+    const isPerson = (name: string): boolean => {
+      const known = [presence.neighbour(name)?.status, cache.records.get(name)];
+      if (known.some((nara) => nara?.flair.includes(browserBadge))) return true;
+      if (known.some((nara) => nara?.aura.primary)) return false;
+      return isOnWebsite || source.residents?.length !== 0 || !lives.mayBeGoNara(name);
+    };
+    const wasThereAt = (atMs: number): boolean =>
+      intervalAt(lives.inputOf(me.name).context.offlineIntervals, atMs) === undefined;
+
+    const deps = { policy: strangerPolicy.current, tiesOf };
+    const gate = createGate(deps);
+    eventGate.openBatch = gate.openBatch;
+    social.setTargetValidator(validateRecipient);
+
+    cache.onRemoval(() => changes.notify());
+    mesh.onChange(() => {
+      if (source.residents === mesh.bootstrapPeers()) return;
+      source = { ...source, residents: mesh.bootstrapPeers() };
+      changes.notify();
+    });
+    const shared = {
+      standingOf: (nara: NaraReference) => standingOf(tiesOf(nara)),
+      validateRecipient,
+      onChange: changes.add,
+    };
+    return {
+      ...gate,
+      ...shared,
+      forPages: { ...createGate({ ...deps, visits: { isPerson, wasThereAt } }), ...shared },
+      useContacts(contacts) {
+        source = { ...source, contacts };
+        contacts.onChange(() => changes.notify());
+      },
+      stop: strangerPolicy.onChange(() => changes.notify()),
+    };
+  },
+});

@@ -27,7 +27,7 @@ import { historyService } from "../../nara/services/history/history.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { findCharacter } from "../base/characters.ts";
-import { isRegular } from "../base/regulars.ts";
+import { isRegular } from "../gate/regulars.ts";
 import type { NaraReference } from "../gate/standing.ts";
 import { openCacheStore } from "./cache-store.ts";
 import {

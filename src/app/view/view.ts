@@ -135,6 +135,11 @@ export interface NeighbourView extends NaraAppearance {
   readonly lastSeenAtMs: number;
   readonly firstSeenAtMs: number;
   readonly lastRestartAtMs: number;
+  /**
+   * Whether the neighbour has come back or stayed for long. Present only in a page's view of an absent
+   * stranger, whose times are rounded to days.
+   */
+  readonly isRegular?: boolean;
   readonly restarts: number;
   readonly version: string;
   readonly memoryMode: string;

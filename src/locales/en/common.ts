@@ -1,5 +1,6 @@
 /** Texts that many views share, and the texts of the app shell. */
 
+import { dayMs, daysBetween, isWholeDay } from "../../app/gate/days.ts";
 import type { Personality } from "../../app/view/view.ts";
 import type { ViewName } from "../../shared/addresses.ts";
 import type { ShownName } from "../../shared/display-name.ts";
@@ -25,9 +26,11 @@ export const common = {
   age: (ms: number): string => (ms < 60_000 ? "under 1 min" : duration(ms)),
   /**
    * Formats a relative time: "just now", "3 min ago", "5 days ago", or "in a moment" for a future
-   * time.
+   * time. If only the day is known: "today", "yesterday" or "5 days ago".
    */
   timeAgo: (nowMs: number, atMs: number): string => {
+    const days = Math.max(0, daysBetween(atMs, nowMs));
+    if (isWholeDay(atMs)) return ["today", "yesterday"][days] ?? `${duration(days * dayMs)} ago`;
     const ageMs = roundedAgeMs(nowMs, atMs);
     if (ageMs < 0) return "in a moment";
     return ageMs === 0 ? "just now" : `${duration(ageMs)} ago`;

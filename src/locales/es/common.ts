@@ -1,3 +1,4 @@
+import { dayMs, daysBetween, isWholeDay } from "../../app/gate/days.ts";
 import type * as english from "../en/common.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
 import { listOf, phrase } from "../phrase.ts";
@@ -31,6 +32,8 @@ export const common: typeof english.common = {
   duration,
   age: (ms) => (ms < 60_000 ? "menos de 1 min" : duration(ms)),
   timeAgo: (nowMs, atMs) => {
+    const days = Math.max(0, daysBetween(atMs, nowMs));
+    if (isWholeDay(atMs)) return ["hoy", "ayer"][days] ?? `hace ${duration(days * dayMs)}`;
     const ageMs = roundedAgeMs(nowMs, atMs);
     if (ageMs < 0) return "en un momento";
     return ageMs === 0 ? "ahora mismo" : `hace ${duration(ageMs)}`;

@@ -18,6 +18,7 @@ import type {
 } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
+import { browserBadge } from "../../nara/identity/flair.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
@@ -46,6 +47,8 @@ export interface AppearanceLookUpsDeps {
  */
 const subjectOf = (village: number): string => `looks in ${village}`;
 const lookUpTimeoutMs = 2000;
+/** An embed animates an action for this long (ui/features/scene/scene-queue.ts). */
+const maxAnimatedAgeMs = 60_000;
 
 export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
   const { rows, bus, blocklist } = deps;
@@ -185,9 +188,17 @@ async function admitToWebsites(deps: AppearanceLookUpsDeps, nara: EmbeddedNara) 
     policy: () => "hidden",
     // Only the embedded nara is referred to by its key.
     tiesOf: ({ name = "", key }) => (key === undefined && ties[mentioned.indexOf(name)]) || {},
+    visits: {
+      isPerson: () => nara.flair.includes(browserBadge),
+      wasThereAt: (atMs) => msOf(deps.clock.nowNs()) - atMs < maxAnimatedAgeMs,
+    },
   });
   const lastAction = tease ? (gate.admitItem(tease) ?? { ...tease, target: "" }) : nara.lastAction;
-  return { ...gate.admit(nara), name: nara.name, lastAction };
+  return {
+    ...gate.admit({ ...nara, lastAction: null }),
+    name: nara.name,
+    lastAction: gate.admit({ name: nara.name, lastAction }).lastAction,
+  };
 }
 
 /** Without its row, a nara's key is unknown, and may be a blocked one. */

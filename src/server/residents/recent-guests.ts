@@ -12,7 +12,7 @@
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
 import { directMail } from "../../app/base/direct-mail.ts";
-import { isRegular } from "../../app/base/regulars.ts";
+import { isRegular } from "../../app/gate/regulars.ts";
 import { type SleepingGuest, sleepingGuestSchema } from "../../app/view/sleeping-guest.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";

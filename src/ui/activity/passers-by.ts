@@ -3,7 +3,7 @@
  * look, or who then signs in to their own nara, leaves a stranger behind.
  */
 import type { Activity } from "../../app/activity/activity.ts";
-import { isRegular } from "../../app/base/regulars.ts";
+import { isRegular } from "../../app/gate/regulars.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraKind } from "../naras/names.ts";
 
@@ -15,7 +15,10 @@ import type { NaraKind } from "../naras/names.ts";
  */
 export function withoutPassersBy(
   activities: readonly Activity[],
-  neighbours: readonly Pick<NeighbourView, "name" | "nickname" | "online" | "firstSeenAtMs">[],
+  neighbours: readonly Pick<
+    NeighbourView,
+    "name" | "nickname" | "online" | "firstSeenAtMs" | "isRegular"
+  >[],
   kindOf: (name: string) => NaraKind,
 ): readonly Activity[] {
   const isOmitted = ({ type, actor: name, atMs: lastSeenAtMs }: Activity): boolean => {
@@ -24,7 +27,7 @@ export function withoutPassersBy(
     if (known?.nickname || known?.online === "ONLINE") return false;
     const own = activities.filter(({ actor, target }) => actor === name || target === name);
     const firstSeenAtMs = known?.firstSeenAtMs || (own[0]?.atMs ?? lastSeenAtMs);
-    return !isRegular({ firstSeenAtMs, lastSeenAtMs }) && !own.some(isUserInteraction);
+    return !isRegular({ ...known, firstSeenAtMs, lastSeenAtMs }) && !own.some(isUserInteraction);
   };
   const names = new Set<string | undefined>(activities.filter(isOmitted).map(({ actor }) => actor));
   return activities.filter(({ actor, target }) => !names.has(actor) && !names.has(target));

@@ -1,5 +1,6 @@
 /** A component that displays a timestamp. */
 import { type ParentProps, Show } from "solid-js";
+import { dayMs, dayOf, isWholeDay } from "../../app/gate/days.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 
 interface TimeProps extends ParentProps {
@@ -17,10 +18,17 @@ export const Time = (props: TimeProps) => {
   return (
     <Show when={isDate()} fallback={common.unknownTime}>
       <time
-        datetime={new Date(props.atMs).toISOString()}
+        datetime={
+          isWholeDay(props.atMs)
+            ? new Date(dayOf(props.atMs) * dayMs).toISOString().slice(0, 10)
+            : new Date(props.atMs).toISOString()
+        }
         // Format the tooltip lazily, because the first call to `toLocaleString` is slow.
         onPointerEnter={({ currentTarget }) => {
-          currentTarget.title = new Date(props.atMs).toLocaleString(language);
+          const date = new Date(props.atMs);
+          currentTarget.title = isWholeDay(props.atMs)
+            ? date.toLocaleDateString(language)
+            : date.toLocaleString(language);
         }}
       >
         {props.children}

@@ -3,14 +3,10 @@
  * user's time zone.
  */
 
+import { dayMs } from "../../app/gate/days.ts";
 import type { PageContext } from "./page-context.ts";
 
-export const dayMs = 86_400_000;
-
-export const dayOf = (atMs: number): number =>
-  Math.floor((atMs - new Date(atMs).getTimezoneOffset() * 60_000) / dayMs);
-
-export const daysBetween = (fromMs: number, toMs: number): number => dayOf(toMs) - dayOf(fromMs);
+export { dayMs, dayOf, daysBetween } from "../../app/gate/days.ts";
 
 /** Returns local noon of the day in Unix milliseconds, for formatting its date. */
 export function noonOf(day: number): number {

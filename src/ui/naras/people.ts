@@ -1,11 +1,11 @@
 /**
  * Decides who lives in the village. Neighbours, the ladder and the hill all use this, so they agree.
  *
- * A person lives here if their nara is awake, if they are a regular (app/base/regulars.ts), or if they
+ * A person lives here if their nara is awake, if they are a regular (app/gate/regulars.ts), or if they
  * are a friend from this village. Any other person who has left is a passer-by. Residents and other
  * programs are neither.
  */
-import { isRegular } from "../../app/base/regulars.ts";
+import { isRegular } from "../../app/gate/regulars.ts";
 import type { FriendView, NeighbourView } from "../../app/view/view.ts";
 import type { NaraNames } from "./names.ts";
 import { sortNeighbours } from "./neighbour-list.ts";

@@ -229,6 +229,7 @@ const sampleCheckpoints = (
 export const sampleChain = (names: readonly string[], nowMs: number): readonly CheckpointView[] =>
   [0, 1, 2].map((day) => ({
     id: `${day}`.repeat(32),
+    nara: "lumi",
     asOfMs: nowMs - (day + 1) * 86_400_000,
     stats: { ...sampleStatistics(7 - day, nowMs), uptimeS: 1_893_600 - day * 80_000 },
     previousId: day === 2 ? undefined : `${day + 1}`.repeat(32),

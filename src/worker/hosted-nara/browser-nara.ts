@@ -151,7 +151,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
               .load()
               .then(nara.runtime.apiOf(userDataService).load),
         },
-        gate: nara.runtime.apiOf(gateService),
+        gate: nara.runtime.apiOf(gateService).forPages,
         watchTrace: (listener) => watchTrace(nara, shared.clock, listener),
         setPublicWebApi,
         canReachPeers,

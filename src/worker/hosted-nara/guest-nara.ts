@@ -80,7 +80,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         unsubscribePush: withoutUserData,
         exportUserData: withoutUserData,
         importUserData: withoutUserData,
-        gate: nara.runtime.apiOf(gateService),
+        gate: nara.runtime.apiOf(gateService).forPages,
         canReachPeers: () => canReachPeers(nara),
         watchTrace: () => () => {},
         setPublicWebApi() {},

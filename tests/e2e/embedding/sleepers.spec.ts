@@ -51,7 +51,7 @@ test("after a restart, a new reader finds an earlier guest asleep, but not a nar
   await expect(later.getByRole("button", { name: "asleep" })).toHaveCount(1);
   await expect(later.getByText("1 reader here")).toBeVisible();
   await expect(later.getByRole("status")).toHaveText(
-    new RegExp(`^${shortName(name)} was here (just now|\\d+ min ago) Aura ${aura} Clout 0$`),
+    new RegExp(`^${shortName(name)} was here (today|yesterday) Aura ${aura} Clout 0$`),
   );
   await expect(later.locator("footer").getByRole("button")).toHaveText(["Back"]);
 

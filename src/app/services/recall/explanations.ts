@@ -88,6 +88,7 @@ export type ReasonView = BeliefView["reasons"][number];
 export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDeps) =>
   explain(name, agoMs, nara).map(({ reasons, ...belief }) => ({
     ...belief,
+    nara: name,
     reasons: reasons
       .slice(0, maxReasonsShown)
       .map(({ event, value }) => ({ ...activityOf(event, nara), value })),

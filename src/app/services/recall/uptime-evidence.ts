@@ -20,6 +20,9 @@ export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives"
   const outage = offlineIntervals.find(({ toMs }) => toMs === undefined);
   const events = oldestFirst(nara.lives.trustedEventsAbout(name));
   return {
+    nara: name,
+    /** The gate withholds the evidence about a stranger. */
+    hasTimeline: true,
     nowMs,
     /** The present, or the time at which this nara lost its connection. 0 if it never had one. */
     watchedUntilMs: outage === undefined ? nowMs : (outage.fromMs ?? 0),

@@ -7,6 +7,7 @@ export const life = {
   showEvents: "Show its events",
   status: "Status",
   noEvidence: "There is no record of when this nara was online.",
+  lastVisit: (day: string) => `Last here ${day}. Only friends see the times of a person's visits.`,
   unsigned: "Unsigned event, author not proven",
   reportedBy: <Part>(name: Part) => ["reported by ", name],
   byDay: "Uptime by day",

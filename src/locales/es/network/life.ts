@@ -6,6 +6,7 @@ export const life: typeof english.life = {
   showEvents: "Ver sus eventos",
   status: "Estado",
   noEvidence: "No consta cuándo estuvo en línea este nara.",
+  lastVisit: (day) => `Estuvo aquí ${day}. Solo sus amigos ven a qué horas viene una persona.`,
   unsigned: "Evento sin firmar, de autor no verificado",
   reportedBy: (name) => ["según ", name],
   byDay: "Tiempo en línea por día",

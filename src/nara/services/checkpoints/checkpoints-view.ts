@@ -109,6 +109,7 @@ export const listCheckpointsAbout = (
     .slice(0, maxCheckpoints)
     .map(({ id, payload }) => ({
       id,
+      nara: name,
       asOfMs: Number(payload.as_of_time) * 1000,
       stats: statsView(payload),
       /** The id of the previous checkpoint, as signed by the voters. Undefined if there is none. */

@@ -2,6 +2,7 @@
 
 import { type Accessor, createEffect, createMemo, For, Show, useContext } from "solid-js";
 import type { Activity } from "../../../app/activity/activity.ts";
+import { isWholeDay } from "../../../app/gate/days.ts";
 import { albumItemsOf } from "../../../app/view/album-items.ts";
 import { roundedAgeMs } from "../../../locales/formats.ts";
 import { plain } from "../../../locales/phrase.ts";
@@ -162,13 +163,17 @@ export const Stories = (props: StoriesProps) => {
 const Row = (props: { readonly story: DiaryStory }) => {
   const { now } = usePage();
   const texts = useTexts("diary");
-  const { duration } = useTexts("common");
+  const { duration, timeAgo } = useTexts("common");
   // All story objects are recreated whenever a story is added. Memoize the fields, so that
   // unchanged rows are not rendered again.
   const field = <Name extends "text" | "detail" | "atMs">(name: Name) =>
     createMemo(() => props.story[name]);
   const [text, detail, atMs] = [field("text"), field("detail"), field("atMs")];
-  const ageMs = () => roundedAgeMs(now(), atMs());
+  const age = (): string => {
+    if (isWholeDay(atMs())) return timeAgo(now(), atMs());
+    const ageMs = roundedAgeMs(now(), atMs());
+    return ageMs > 0 ? duration(ageMs) : texts.now;
+  };
   return (
     <div class="story">
       <Face name={props.story.naras[0]} size={44} />
@@ -183,7 +188,7 @@ const Row = (props: { readonly story: DiaryStory }) => {
         </i>
       </p>
       <small>
-        <Time atMs={atMs()}>{ageMs() > 0 ? duration(ageMs()) : texts.now}</Time>
+        <Time atMs={atMs()}>{age()}</Time>
       </small>
     </div>
   );

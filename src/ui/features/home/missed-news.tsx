@@ -12,7 +12,7 @@ import {
   isGestureTo,
   maxGestureSenders,
 } from "../../../app/activity/activity.ts";
-import { isRegular } from "../../../app/base/regulars.ts";
+import { isRegular } from "../../../app/gate/regulars.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";

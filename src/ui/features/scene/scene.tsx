@@ -183,7 +183,12 @@ export const Scene = (props: SceneProps) => {
   const isAsleep = (name: string): boolean => {
     if (isOnline(name)) return false;
     if (isActing(name)) return !lastScene().some(({ actor }) => actor === name);
-    const hasJustLeft = client.nowMs() - (neighbour(name)?.lastSeenAtMs ?? 0) < outdatedAfterMs;
+    // Of a stranger's last visit, only the goodbye that this nara has heard has a time.
+    const goodbye = view.activities.findLast(
+      ({ type, actor }) => type === "goodbye" && actor === name,
+    );
+    const seenAtMs = Math.max(neighbour(name)?.lastSeenAtMs ?? 0, goodbye?.atMs ?? 0);
+    const hasJustLeft = client.nowMs() - seenAtMs < outdatedAfterMs;
     return !hasJustLeft || friends().includes(name) || sleepers().includes(name);
   };
   const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));

@@ -29,6 +29,7 @@ const believed = (belief: Belief, value: number): BeliefView => ({
   summary: undefined,
   reasons: [],
   total: 0,
+  nara: "ana",
 });
 
 test("the value of the online status is a word", () => {
@@ -48,6 +49,7 @@ test("shows the last restart as never only if the start time is known and there 
 const stats = { restarts: 7, uptimeS: 1_893_600, firstSeenAtMs: nowMs };
 const checkpoint: CheckpointView = {
   id: "b",
+  nara: "ana",
   asOfMs: nowMs,
   stats,
   previousId: "a",

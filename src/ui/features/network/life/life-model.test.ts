@@ -16,6 +16,8 @@ const evidence = (
   life: Partial<UptimeEvidence["life"]>,
   rest: Partial<UptimeEvidence> = {},
 ): UptimeEvidence => ({
+  nara: "ana",
+  hasTimeline: true,
   nowMs: 100 * min,
   watchedUntilMs: 100 * min,
   timeoutMs: 5 * min,

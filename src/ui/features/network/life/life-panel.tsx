@@ -2,6 +2,7 @@
 import { createMemo, createSignal, Show } from "solid-js";
 import { Fold, Select } from "../../../components/controls.tsx";
 import { shownOnline } from "../../../connection/connection-status.ts";
+import { useTexts } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { QueryError } from "../base/panel.tsx";
@@ -24,6 +25,7 @@ const pollIntervalMs = 5000;
 
 export const LifePanel = (props: LifePanelProps) => {
   const texts = useNetworkTexts("life");
+  const { timeAgo } = useTexts("common");
   const { view } = props.source;
   const neighbour = createMemo(() => view.neighbours.find(({ name }) => name === props.name));
   const nara = () => (props.name === view.me.name ? view.me : neighbour());
@@ -37,27 +39,39 @@ export const LifePanel = (props: LifePanelProps) => {
   });
   const periods = createMemo(() => {
     const evidence = uptime.value();
-    return evidence ? periodsOf(evidence, chain.value()?.[0]?.asOfMs) : [];
+    return evidence?.hasTimeline ? periodsOf(evidence, chain.value()?.[0]?.asOfMs) : [];
   });
   return (
     <div class="life-body">
       <QueryError error={uptime.error() ?? chain.error()} />
       <Show when={uptime.value()}>
         {(evidence) => (
-          <Show when={periods().length > 0} fallback={<p class="soft">{texts.noEvidence}</p>}>
+          <Show
+            when={periods().length > 0 || evidence().life.lastSeenMs > 0}
+            fallback={<p class="soft">{texts.noEvidence}</p>}
+          >
             <LifeFigures
               life={evidence().life}
               presumedMs={evidence().presumedMs}
               status={shownOnline(evidence().life, view)}
               checkpoints={chain.value()?.length}
             />
-            <LifeTimeline
-              periods={periods()}
-              milestones={milestonesOf(evidence(), chain.value() ?? [])}
-              nowMs={evidence().nowMs}
-              uptimeMs={evidence().life.uptimeMs}
-              onOpenEvent={props.onShowLog}
-            />
+            <Show
+              when={evidence().hasTimeline}
+              fallback={
+                <p class="soft">
+                  {texts.lastVisit(timeAgo(evidence().nowMs, evidence().life.lastSeenMs))}
+                </p>
+              }
+            >
+              <LifeTimeline
+                periods={periods()}
+                milestones={milestonesOf(evidence(), chain.value() ?? [])}
+                nowMs={evidence().nowMs}
+                uptimeMs={evidence().life.uptimeMs}
+                onOpenEvent={props.onShowLog}
+              />
+            </Show>
           </Show>
         )}
       </Show>
@@ -66,7 +80,11 @@ export const LifePanel = (props: LifePanelProps) => {
       </button>
       <div class="life-folds">
         <Fold title={texts.beliefs.title} startsOpen>
-          <Beliefs {...props} onOpenEvent={props.onShowLog} />
+          <Beliefs
+            {...props}
+            hasPast={uptime.value()?.hasTimeline !== false}
+            onOpenEvent={props.onShowLog}
+          />
         </Fold>
         <Show when={periods().length > 0}>
           <Fold title={texts.byDay}>
@@ -96,24 +114,26 @@ const hoursAgo = { now: 0, hour: 1, sixHours: 6, day: 24, week: 7 * 24 };
 type Moment = keyof typeof hoursAgo;
 
 /** A separate component, so that the beliefs are queried only while they are unfolded. */
-const Beliefs = (props: LifePanelProps & OpensEvents) => {
+const Beliefs = (props: LifePanelProps & OpensEvents & { readonly hasPast: boolean }) => {
   const texts = useNetworkTexts("life").beliefs;
   const [moment, setMoment] = createSignal<Moment>("now");
   const query = createQueryWith(
     props.source,
     "explainBeliefs",
-    () => [props.name, hoursAgo[moment()] * 3_600_000],
+    () => [props.name, props.hasPast ? hoursAgo[moment()] * 3_600_000 : 0],
     { pollIntervalMs },
   );
   return (
     <>
-      <Select
-        label={texts.moment}
-        values={Object.keys(hoursAgo) as Moment[]}
-        labelOf={(option) => texts.moments[option]}
-        chosen={moment()}
-        onChoose={setMoment}
-      />
+      <Show when={props.hasPast}>
+        <Select
+          label={texts.moment}
+          values={Object.keys(hoursAgo) as Moment[]}
+          labelOf={(option) => texts.moments[option]}
+          chosen={moment()}
+          onChoose={setMoment}
+        />
+      </Show>
       <QueryError error={query.error()} />
       <BeliefList beliefs={query.value() ?? []} onOpenEvent={props.onOpenEvent} />
     </>

@@ -7,6 +7,7 @@
  * an overflow of the buffer) or the window has grown too large, the window is reloaded instead.
  */
 
+import { isWholeDay } from "../../../../app/gate/days.ts";
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import type { EventQuery, RecalledPage } from "../../../../app/view/view.ts";
@@ -106,7 +107,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
   const publishItems = (): void =>
     publish({
       items: [...stored.values(), ...listedUnstored.filter(({ key }) => !stored.has(key))]
-        .filter(({ atMs }) => end === undefined || atMs >= end.atMs)
+        .filter(({ atMs }) => end === undefined || atMs >= end.atMs || isWholeDay(atMs))
         .sort((a, b) => b.atMs - a.atMs),
       storedCount: stored.size,
       loaded: end === undefined ? "all" : "part",
@@ -151,7 +152,9 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
 
   const append = ({ entries, cursor }: RecalledPage): void => {
     for (const event of entries) stored.set(event.id, toRecalledItem(event));
-    end = cursor === undefined ? undefined : { cursor, atMs: entries.at(-1)?.atMs ?? 0 };
+    // An event that is known only by its day says nothing about where the page ends.
+    const oldest = entries.findLast(({ atMs }) => !isWholeDay(atMs));
+    end = cursor === undefined ? undefined : { cursor, atMs: oldest?.atMs ?? 0 };
   };
 
   const mustHold = (): boolean => state.loaded !== "nothing" && isHeld();

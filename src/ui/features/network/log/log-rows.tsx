@@ -4,6 +4,7 @@ import { createSignal, For, type ParentProps, Show } from "solid-js";
 import { Dynamic } from "solid-js/web";
 import { type Activity, namesOf } from "../../../../app/activity/activity.ts";
 import type { Journey } from "../../../../app/activity/journeys.ts";
+import { isWholeDay } from "../../../../app/gate/days.ts";
 import type { EventView } from "../../../../app/view/view.ts";
 import { joined, plain, type ShownText } from "../../../../locales/phrase.ts";
 import { hasQuips } from "../../../../nara/events/quips.ts";
@@ -249,12 +250,12 @@ const Fact = (props: { readonly name: string; readonly values: readonly ShownTex
   </>
 );
 
-/** Shows the time of day or, after a day, the date. */
+/** Shows the time of day or, after a day or if that is not known, the date. */
 const RowTime = (props: { readonly atMs: number }) => {
   const { now, catalogue } = useDisplay();
   return (
     <Time atMs={props.atMs}>
-      {now() - props.atMs < dayMs
+      {now() - props.atMs < dayMs && !isWholeDay(props.atMs)
         ? catalogue.dates.timeWithSeconds(props.atMs)
         : catalogue.dates.shortDate(props.atMs)}
     </Time>

@@ -9,8 +9,11 @@ const maxShortStayMs = 15 * 60_000;
 interface Stay {
   readonly firstSeenAtMs: number;
   readonly lastSeenAtMs: number;
+  /** What the exact times said, if the gate has rounded them to days. */
+  readonly isRegular?: boolean | undefined;
 }
 
 /** Returns whether a nara has come back after its first visit, or has stayed for long. */
-export const isRegular = ({ firstSeenAtMs, lastSeenAtMs }: Stay): boolean =>
-  firstSeenAtMs > 0 && lastSeenAtMs - firstSeenAtMs >= maxShortStayMs;
+export const isRegular = (stay: Stay): boolean =>
+  stay.isRegular ??
+  (stay.firstSeenAtMs > 0 && stay.lastSeenAtMs - stay.firstSeenAtMs >= maxShortStayMs);
