@@ -7,10 +7,10 @@ import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
 import { median, printMeasurement } from "../support/report.ts";
 import { waitUntil } from "../support/wait-until.ts";
-import { type LinkSpeed, openLink } from "./slow-link.ts";
+import { openLink, slowSpeed } from "./slow-link.ts";
+import { endWorkers, markStages, timeOfStage } from "./stages.ts";
 
-const slow: LinkSpeed = { bitsPerS: 1_600_000, roundTripMs: 150 };
-const kilobytesPerS = slow.bitsPerS / 8 / 1024;
+const kilobytesPerS = slowSpeed.bitsPerS / 8 / 1024;
 const maxKilobytes = 357;
 
 /** Times from the start of the navigation. */
@@ -89,10 +89,10 @@ export async function reportVisits(runs: number, checkout: string | undefined): 
 
 async function visitTwice(browser: Browser, checkout: string): Promise<Visits> {
   const server = await startBuiltServer([], [], checkout);
-  const link = await openLink(server.port, slow);
+  const link = await openLink(server.port, slowSpeed);
   const profile = await browser.newContext({ serviceWorkers: "allow" });
   try {
-    await profile.addInitScript(markStages);
+    await profile.addInitScript(markStages, { shown: ".hero .my-name", running: "[data-me]" });
     const page = await profile.newPage();
     const first = await visit(page, link.url);
     await waitUntil("the nara connects", () => link.plazaOpenedAtMs() !== undefined);
@@ -109,7 +109,7 @@ async function visitTwice(browser: Browser, checkout: string): Promise<Visits> {
     await page.close();
     const nextPage = await profile.newPage();
     await endWorkers(browser, nextPage);
-    link.setBandwidth(slow.bitsPerS);
+    link.setBandwidth(slowSpeed.bitsPerS);
     return { first, return: await visit(nextPage, link.url), connectedS, kilobytes };
   } finally {
     await profile.close();
@@ -120,46 +120,5 @@ async function visitTwice(browser: Browser, checkout: string): Promise<Visits> {
 
 async function visit(page: Page, url: string): Promise<PageTimes> {
   await page.goto(url, { waitUntil: "commit" });
-  const timeOf = (stage: string) =>
-    page.evaluate(
-      (name) =>
-        new Promise<number>((resolve, reject) => {
-          setTimeout(() => reject(new Error(`The nara is not ${name}.`)), 60_000);
-          new PerformanceObserver((marks) => {
-            for (const mark of marks.getEntriesByName(name)) resolve(mark.startTime / 1000);
-          }).observe({ type: "mark", buffered: true });
-        }),
-      stage,
-    );
-  return { shownS: await timeOf("shown"), runningS: await timeOf("running") };
-}
-
-/** Waits until the nara's worker has closed itself, and then stops the service worker. */
-async function endWorkers(browser: Browser, page: Page): Promise<void> {
-  const targets = await browser.newBrowserCDPSession();
-  await waitUntil("the nara's worker has ended", async () => {
-    const { targetInfos } = await targets.send("Target.getTargets");
-    return targetInfos.every(({ type }) => type !== "shared_worker");
-  });
-  const session = await page.context().newCDPSession(page);
-  await session.send("ServiceWorker.enable");
-  await session.send("ServiceWorker.stopAllWorkers");
-}
-
-/**
- * Runs in the page, and sets a performance mark in the first frame of each stage. Playwright's own
- * polling can be half a second late.
- */
-function markStages(): void {
-  for (const [stage, selector] of Object.entries({
-    shown: ".hero .my-name",
-    running: "[data-me]",
-  })) {
-    const observer = new MutationObserver(() => {
-      if (!document.querySelector(selector)?.textContent) return;
-      observer.disconnect();
-      requestAnimationFrame(() => performance.mark(stage));
-    });
-    observer.observe(document, { childList: true, subtree: true, characterData: true });
-  }
+  return { shownS: await timeOfStage(page, "shown"), runningS: await timeOfStage(page, "running") };
 }

@@ -15,6 +15,9 @@ export interface LinkSpeed {
   readonly roundTripMs: number;
 }
 
+/** A slow mobile connection. */
+export const slowSpeed: LinkSpeed = { bitsPerS: 1_600_000, roundTripMs: 150 };
+
 export interface Link {
   readonly url: string;
   /**
