@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, Page } from "@playwright/test";
+import { newlyStartedS } from "../../src/nara/services/presence/howdy-responder.ts";
 import { addressOf } from "../../src/shared/addresses.ts";
 import { openView, visitAfterBirth } from "../../tests/e2e/support/nara-page.ts";
 import { storeSoul } from "../../tests/e2e/support/souls.ts";
@@ -97,6 +98,8 @@ async function measureBuild(
   runs: number,
 ): Promise<Return[]> {
   const server = await startBuiltServer(["--data-dir", dataDir], [], checkout);
+  // Residents that have just started are slow to greet.
+  const settled = sleep(1000 * newlyStartedS);
   const link = await openLink(server.port, { ...slowSpeed, bitsPerS: Number.POSITIVE_INFINITY });
   const profile = await browser.newContext({ viewport: { width: 390, height: 844 } });
   const linkBytes = (): number => link.httpBytes() + link.webSocketBytes();
@@ -119,13 +122,13 @@ async function measureBuild(
       hill: residents.map(({ name }) => `.hill > [data-nara="${name}"]`).join(),
       ladder: ".clout .ladder",
     });
-    // The previous visit fills the caches, and outlasts the start of the residents.
+    // The previous visit fills the caches.
     const previous = await profile.newPage();
     await storeSoul(previous, link.url, { soul: regular.soulText, name: regular.name });
     await visitAfterBirth(previous, link.url);
     await previous.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
     await openLadder(previous);
-    await sleep(2000);
+    await settled;
     link.setBandwidth(slowSpeed.bitsPerS);
 
     const returns: Return[] = [];

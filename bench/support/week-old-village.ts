@@ -136,7 +136,7 @@ export async function writeWeekOldVillage(
     const values: Partial<Record<string, Uint8Array>> = {
       names: utf8(publicKey),
       homes: encodeJson(firstVillage),
-      "met-looks": encodeJson({ name, publicKey, ...appearance }),
+      "met-looks": encodeJson({ name, publicKey, ...appearance, buzz: 0 }),
     };
     for (const spec of oldTables) {
       const value = values[spec.name];
