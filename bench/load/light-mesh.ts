@@ -8,7 +8,7 @@
  * |---|---|---|
  * | directory | once for each neighbour | the relay |
  * | acquaintances | 8 s later, after another 30 s, then with doubling intervals | one bootstrap peer, or three if it has news |
- * | latest events and checkpoints | after 5 s | one bootstrap peer |
+ * | changes feed, greetings and checkpoints | after 5 s | the first bootstrap peer |
  * | changes feed | then every four minutes | the first bootstrap peer |
  * | ping | every 30 s | one neighbour |
  * | zine | after a minute, then depending on chattiness | one or two neighbours, half of them bootstrap peers |
@@ -20,6 +20,7 @@ import { maxBatchBytes, zineSpanNs } from "../../src/nara/base/limits.ts";
 import type { Cancel, MeshHandler, MeshResponse } from "../../src/nara/base/ports.ts";
 import { pick, shuffled } from "../../src/nara/base/random.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
+import { plazaLimits } from "../../src/nara/codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isHeartbeat } from "../../src/nara/events/social.ts";
 import {
@@ -46,23 +47,25 @@ import {
   trustedReceiverCount,
 } from "../../src/nara/services/gossip/gossip.ts";
 import { sameTimeWithinMs } from "../../src/nara/services/history/bootstrap-client.ts";
-import type { PullJob } from "../../src/nara/services/history/pull.ts";
-import { jobs } from "../../src/nara/services/history/pull-jobs.ts";
 import {
-  changesRequest,
-  changesResponse,
+  type FeedPart,
+  feedRequest,
+  feedResponse,
   initialCursor,
-  listChanges,
+  type LookupRequest,
+  lookUpEvents,
+  lookupRequest,
+  lookupResponse,
+  maxChanges,
+  maxFeedBytes,
+  printedFeedResponse,
+  printedLookupResponse,
+  readFeed,
 } from "../../src/nara/sync/changes.ts";
 import { runCoroutine } from "../../src/nara/sync/event-list.ts";
-import {
-  eventsForRequest,
-  readSyncRequest,
-  respondToSync,
-} from "../../src/nara/sync/sync-request.ts";
-import { readSyncResponse } from "../../src/nara/sync/sync-response.ts";
+import { unpackEvents } from "../../src/nara/sync/packed-events.ts";
 import { readZine, writeZine } from "../../src/nara/sync/zine.ts";
-import { storesEvent } from "../../src/nara/trust/personality-filter.ts";
+import { interestsOf, storesEvent } from "../../src/nara/trust/personality-filter.ts";
 import {
   chattinessOf,
   type LightNara,
@@ -72,6 +75,7 @@ import {
 } from "./light-nara.ts";
 
 const requestLimits = { deadlineMs: 15_000, maxBodyBytes: maxBatchBytes };
+const feedLimits = { ...plazaLimits, size: maxFeedBytes };
 /** Enough for the events that arrive in the span of a zine, or between two polls of a feed. */
 const maxReceived = 2000;
 
@@ -146,49 +150,41 @@ export function startLightMesh(nara: LightNara): void {
     });
   };
 
-  /** Runs a job against one peer. */
-  const fetchEvents = async (peer: string, { query }: PullJob): Promise<void> => {
-    const { mode, size, kinds: services, subjects, ids } = query;
-    const sizes = { page_size: size, limit: size, max_events: size };
-    const request = { from: me.name, mode, services, subjects, ids, unfiltered: true, ...sizes };
-    const body = await sendTo(peer, "/events/sync", JSON.stringify(request));
-    const list = body && (await runCoroutine(readSyncResponse(fromUtf8(body)), clock));
-    if (list?.ok) receive(list.value.events, peer);
+  const hub = (): string => mesh.bootstrapPeers()[0]?.name ?? "";
+  const lookUp = async (request: LookupRequest): Promise<void> => {
+    const body = await sendTo(hub(), "/events/lookup", encodeGo(lookupRequest, request));
+    const found = body && decodeGo(lookupResponse, fromUtf8(body), feedLimits);
+    if (found?.ok) receive(unpackEvents(found.value.events), hub());
   };
 
   const epoch = clock.nowNs();
   let cursor = initialCursor;
-  const pollFeed = async (): Promise<void> => {
-    const hub = mesh.bootstrapPeers()[0]?.name ?? "";
-    const request = {
-      ...changesRequest.zero(),
-      cursor,
-      kinds: ["social"],
-      personality: me.personality,
-      window: true,
-    };
-    const body = await sendTo(hub, "/events/changes", encodeGo(changesRequest, request));
-    const changes = body && decodeGo(changesResponse, fromUtf8(body));
-    if (!changes?.ok) return;
-    cursor = changes.value.cursor;
-    const ids = (changes.value.ids ?? []).filter((id) => {
+  const pollFeed = async (parts: readonly FeedPart[], bodies: boolean): Promise<void> => {
+    const { personality } = me;
+    const filter = { ...feedRequest.zero().filter, personality, window: true, transient: bodies };
+    const request = { filter, cursor, parts, limit: maxChanges, bodies };
+    const body = await sendTo(hub(), "/events/feed", encodeGo(feedRequest, request));
+    const page = body && decodeGo(feedResponse, fromUtf8(body), feedLimits);
+    if (!page?.ok) return;
+    cursor = page.value.cursor;
+    receive(unpackEvents(page.value.events), hub());
+    const keys = (page.value.ids ?? []).filter((id) => {
       const event = village().ledger.get(id);
       return event === undefined || !has(event);
     });
-    if (ids.length > 0) await fetchEvents(hub, jobs.listed(ids));
+    if (keys.length > 0) await lookUp({ greetings: false, keys });
   };
 
-  /** Fetches recent events and checkpoints from a bootstrap peer, as a nara does at startup. */
+  /** Fetches recent events and checkpoints from the hub, as a nara does at startup. */
   const recover = async (): Promise<void> => {
-    const [peer = ""] = bootstrapNames();
-    if (!addresses.get(peer)) return void nara.after(2000, () => void recover());
+    if (!addresses.get(hub())) return void nara.after(2000, () => void recover());
     nara.every(
       () => 240_000,
-      () => void pollFeed(),
+      () => void pollFeed(["own", "latest"], false),
     );
-    await pollFeed();
-    for (const job of [jobs.recent(), jobs.checkpoints(), jobs.greetings(neighbourNames())])
-      await fetchEvents(peer, job);
+    await pollFeed(["own", "latest"], true);
+    await lookUp({ greetings: true, keys: neighbourNames() });
+    await pollFeed(["checkpoints"], true);
   };
   const ping = async (): Promise<void> => {
     const [target = ""] = neighbourNames();
@@ -240,7 +236,8 @@ export function startLightMesh(nara: LightNara): void {
     headers,
     body,
   }: Parameters<MeshHandler>[0]): Promise<MeshResponse> => {
-    const { ledger, printEvent } = village();
+    const ledger = { ...village().ledger, mayShare: has };
+    const source = { ledger, epoch, hasExpired: () => false, idOf: () => undefined };
     switch (target) {
       case "/ping": {
         const endpoint = { mesh_ip: "", public_key: me.publicKey };
@@ -249,22 +246,19 @@ export function startLightMesh(nara: LightNara): void {
       case "/gossip/zine":
         await receiveZine(body);
         return rawJsonResponse(zineFor(headers.get(nameHeader) ?? ""));
-      case "/events/sync": {
-        const request = readSyncRequest(fromUtf8(body));
+      case "/events/feed": {
+        const request = decodeGo(feedRequest, fromUtf8(body));
         if (!request.ok) return notFound();
-        const events = eventsForRequest(request.value, ledger);
-        const responder = { ...me, nowNs: clock.nowNs(), random, printEvent };
-        return rawJsonResponse(respondToSync(request.value, events, responder).json);
-      }
-      case "/events/changes": {
-        const request = decodeGo(changesRequest, fromUtf8(body));
-        if (!request.ok) return notFound();
-        const changes = listChanges(request.value, {
-          ledger: { ...ledger, mayShare: has },
-          epoch,
-          hasExpired: () => false,
+        const page = readFeed(request.value, headers.get(nameHeader) ?? "", source);
+        return goJsonResponse(printedFeedResponse, {
+          ...page,
+          interests: interestsOf(me.personality),
         });
-        return goJsonResponse(changesResponse, changes);
+      }
+      case "/events/lookup": {
+        const request = decodeGo(lookupRequest, fromUtf8(body));
+        if (!request.ok) return notFound();
+        return goJsonResponse(printedLookupResponse, lookUpEvents(request.value, source));
       }
       case "/dm": {
         const event = decodeSyncEvent(fromUtf8(body));

@@ -79,7 +79,7 @@ export function createNaraRequests(
     },
     extraEndpoints,
     ingestion,
-    serviceKinds: runtime.serviceKinds,
+    interests: history.ownInterests,
     meshIp: mesh.announcedAddress,
     hasSaidChau: presence.hasLeft,
     isRestoring: () => restorations > 0,

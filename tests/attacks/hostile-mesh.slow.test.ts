@@ -32,7 +32,9 @@ const tease = signSyncEvent(
 const bodies: Readonly<Record<string, string>> = {
   "/events/sync":
     '{"from":"alice","services":["social"],"subjects":null,"mode":"page","cursor":"5"}',
-  "/events/changes": '{"cursor":{"epoch":5,"sequence":5},"kinds":["social"],"window":true}',
+  "/events/feed":
+    '{"cursor":{"epoch":5,"latest":5},"parts":["latest"],"filter":{"window":true},"limit":5,"bodies":true}',
+  "/events/lookup": '{"greetings":true,"keys":["alice"]}',
   "/gossip/zine": zineText([tease], alice, clock.nowNs()),
   "/dm": encodeSyncEvent(tease),
   "/world/relay": '{"id":"AAAA","message":"hi","originator":"alice","hops":[{"nara":"alice"}]}',

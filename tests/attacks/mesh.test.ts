@@ -12,20 +12,22 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
+import { maxFeedBytes } from "../../src/nara/sync/changes.ts";
 import { writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
+import { startGoNara } from "../support/go-nara/go-nara.ts";
+import { seedOf } from "../support/network.ts";
 
 const addresses = { carol: "100.64.0.1", bob: "100.64.0.2", eve: "100.64.0.66" };
 const limits = { deadlineMs: 5000, maxBodyBytes: 1_000_000 };
 const crypto = createSimulatedCrypto();
 const witness = testIdentityNamed("witness", crypto);
 
-/** Derives the key pair that the test network gives to the nara `name`. */
+/** Derives the key pair that the test network gives to the nara `name`, which is also a Go nara's. */
 function authorNamed(name: string) {
-  const seed = new Uint8Array(32).fill(0x2e);
-  seed.set(utf8(`${name} of the seed`));
+  const seed = seedOf(name);
   return {
     name,
     keyPair: crypto.keyPair(createIdentity(bindSoul(seed, name), name).soul.seed),
@@ -35,12 +37,19 @@ const eve = authorNamed("eve");
 
 /**
  * Creates a scene in which carol fetches events from bob, who has 50 pings, and from the attacker
- * eve, whose responses come from `respondAsEve`.
+ * eve, whose responses come from `respondAsEve`. Only a Go nara is asked with the specification's modes.
  */
-async function createScene(respondAsEve: MeshHandler) {
+async function createScene(respondAsEve: MeshHandler, { isGoNara = false } = {}) {
   const network = createAppNetwork({ crypto });
-  const bob = network.join("bob", { meshIp: addresses.bob });
-  network.join("eve", { meshIp: addresses.eve });
+  const bob = network.join("bob", { meshIp: addresses.bob, seed: "bob" });
+  const goOptions = {
+    name: "eve",
+    meshIp: addresses.eve,
+    tailnet: new Map(),
+    seed: "",
+  };
+  if (isGoNara) startGoNara(network, goOptions);
+  else network.join("eve", { meshIp: addresses.eve, seed: "eve" });
   await network.clock.pass({ minutes: 3 });
   bob.runtime.directory.pin("witness", witness.id, witness.publicKey);
   await bob.runtime.ingestion.ingest(history(network), { path: "import", from: "bob" });
@@ -88,19 +97,22 @@ const notFound: MeshResponse = { status: 404, headers: new Map(), body: new Uint
 
 test("endless pagination is followed up to a limit, and other naras are still queried", async () => {
   let pages = 0;
-  const scene = await createScene(async (request) => {
-    if (!isSync(request)) return notFound;
-    if (fromUtf8(request.body).includes('"mode":"page"')) pages += 1;
-    const tsNs = BigInt(1_600_000_000 + pages) * 1_000_000_000n;
-    const payload = { observer: "eve", target: `made-up-${pages}`, rtt: 1 };
-    const event = signSyncEvent(newSyncEvent("ping", tsNs, payload), "eve", eve.keyPair);
-    const body = writeSyncResponse(
-      { events: [event], nextCursor: String(tsNs) },
-      eve,
-      scene.network.clock.nowNs(),
-    ).json;
-    return signedByEve(scene.network, body);
-  });
+  const scene = await createScene(
+    async (request) => {
+      if (!isSync(request)) return notFound;
+      if (fromUtf8(request.body).includes('"mode":"page"')) pages += 1;
+      const tsNs = BigInt(1_600_000_000 + pages) * 1_000_000_000n;
+      const payload = { observer: "eve", target: `made-up-${pages}`, rtt: 1 };
+      const event = signSyncEvent(newSyncEvent("ping", tsNs, payload), "eve", eve.keyPair);
+      const body = writeSyncResponse(
+        { events: [event], nextCursor: String(tsNs) },
+        eve,
+        scene.network.clock.nowNs(),
+      ).json;
+      return signedByEve(scene.network, body);
+    },
+    { isGoNara: true },
+  );
   const { network, carol, requestsToEve } = scene;
   await network.clock.pass({ minutes: 30 });
   expect(pages).toBeGreaterThan(1);
@@ -120,9 +132,8 @@ test.each([
   let pages = 0;
   const scene = await createScene(async (request) => {
     const { network } = scene;
-    if (isSync(request))
-      return signedByEve(network, writeSyncResponse(noEvents, eve, network.clock.nowNs()).json);
-    if (request.target !== "/events/changes") return notFound;
+    if (request.target === "/events/lookup") return signedByEve(network, '{"handled":1}');
+    if (request.target !== "/events/feed") return notFound;
     pages += 1;
     const ids = Array.from({ length }, (_, index) => `${pages}-${index}`);
     return signedByEve(network, JSON.stringify({ ids, has_more: true }));
@@ -137,12 +148,17 @@ test.each([
 test("a padded page of a changes feed ends the poll", async () => {
   let pages = 0;
   const scene = await createScene(async ({ target }) => {
-    if (target !== "/events/changes") return notFound;
+    if (target !== "/events/feed") return notFound;
     pages += 1;
-    return signedByEve(scene.network, JSON.stringify({ has_more: true, x: "x".repeat(30_000) }));
+    return signedByEve(
+      scene.network,
+      JSON.stringify({ has_more: true, ids: ["id"], x: "x".repeat(maxFeedBytes) }),
+    );
   });
   await scene.network.clock.pass({ minutes: 5 });
-  expect(pages).toBeOneOf([1, 2, 3, 4]);
+  // Carol polls eve three times at startup, and she and bob then once or twice each.
+  expect(pages).toBeGreaterThan(0);
+  expect(pages).toBeLessThanOrEqual(7);
 });
 
 test("a nara that never responds is abandoned after a few timeouts", async () => {
@@ -195,11 +211,13 @@ test("a response in another nara's name, signed with the attacker's key, is reje
 });
 
 test("another nara's event list in a response signed by the attacker is rejected and counted", async () => {
-  const scene = await createScene(async () =>
-    signedByEve(
-      scene.network,
-      writeSyncResponse(noEvents, authorNamed("bob"), scene.network.clock.nowNs()).json,
-    ),
+  const scene = await createScene(
+    async () =>
+      signedByEve(
+        scene.network,
+        writeSyncResponse(noEvents, authorNamed("bob"), scene.network.clock.nowNs()).json,
+      ),
+    { isGoNara: true },
   );
   const { network, carol } = scene;
   await network.clock.pass({ minutes: 10 });

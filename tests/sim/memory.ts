@@ -208,13 +208,15 @@ export function createMemoryJudge(
         if (isRefused && isJudged(event)) ids.add(event.id);
         return added;
       };
-      const { fetchChanges } = mesh.client;
-      mesh.client.fetchChanges = async (peer, request) => {
+      const { readFeed } = mesh.client;
+      mesh.client.readFeed = async (peer, request) => {
         const [oldest] = isFull(ledger) ? ledger.since(0n, 1, isInteraction) : [];
         if (oldest && oldest.tsNs > lost.horizonNs) lost.horizonNs = oldest.tsNs;
-        const response = await fetchChanges(peer, request);
+        const response = await readFeed(peer, request);
         const isWindow =
-          request.window && response.ok && response.value.cursor.epoch !== request.cursor.epoch;
+          request.filter.window &&
+          response.ok &&
+          response.value.cursor.epoch !== request.cursor.epoch;
         const startNs = isWindow ? windowStartNs(ledgersByName.get(peer), personality) : 0n;
         if (startNs > lost.windowNs) lost.windowNs = startNs;
         return response;

@@ -166,7 +166,6 @@ const neighbours = (count: number): string => (count === 1 ? "1 neighbour" : `${
 /** The progress of fetching the events that the nara missed while it was offline. */
 export const recovery = {
   progress: (count: number) => `Fetching missed events: ${withThinSpaces(count)} so far…`,
-  nothingMissed: "No missed events.",
   fetched: (count: number, sources: number) =>
     `Fetched ${withThinSpaces(count)} missed ${count === 1 ? "event" : "events"} from ${neighbours(sources)}.`,
 };

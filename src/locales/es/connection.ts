@@ -160,6 +160,5 @@ const neighbours = (count: number): string => (count === 1 ? "1 vecino" : `${cou
 
 export const recovery: typeof english.recovery = {
   progress: (count) => `Recuperando eventos: ${withThinSpaces(count)} por ahora…`,
-  nothingMissed: "No faltaba ningún evento.",
   fetched: (count, sources) => `Tu nara recuperó ${events(count)} de ${neighbours(sources)}.`,
 };

@@ -105,6 +105,9 @@ const payloadFields = Object.fromEntries(
   ]),
 ) as PayloadFields;
 
+/** The codec for an event's payload alone, under the key that names its kind. */
+export const eventBody = struct(payloadFields);
+
 const wireFields = struct({ ...envelope, ...payloadFields });
 
 export type WireEvent = ValueOf<typeof wireFields>;

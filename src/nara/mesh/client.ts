@@ -25,19 +25,23 @@ import type {
 import { err, ok, type Result } from "../base/result.ts";
 import type { MessageEntry, Tracer } from "../base/tracer.ts";
 import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
-import type { JsonError } from "../codec/json-reader.ts";
+import { type JsonError, plazaLimits } from "../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import {
-  type ChangesRequest,
-  type ChangesResponse,
-  changesRequest,
-  changesResponse,
-  maxChangesBytes,
-  maxListedBytes,
+  type FeedRequest,
+  type FeedResponse,
+  feedRequest,
+  feedResponse,
+  type LookupRequest,
+  type LookupResponse,
+  lookupRequest,
+  lookupResponse,
+  maxFeedBytes,
 } from "../sync/changes.ts";
 import { type Author, type Coroutine, type EventList, runCoroutine } from "../sync/event-list.ts";
+import type { PackedEvents } from "../sync/packed-events.ts";
 import { syncRequest } from "../sync/sync-request.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
@@ -86,8 +90,7 @@ export interface SyncOptions {
   readonly kinds?: readonly string[] | null;
   readonly subjects?: readonly string[] | null;
   /** Default: the legacy mode. */
-  readonly mode?: "sample" | "page" | "recent" | "ids" | "greetings" | undefined;
-  readonly ids?: readonly string[] | undefined;
+  readonly mode?: "sample" | "page" | "recent" | undefined;
   readonly sampleSize?: number;
   /** Fetches events after this time, in Unix nanoseconds. Default: from the oldest event. */
   readonly cursorNs?: bigint;
@@ -165,7 +168,9 @@ export interface MeshClient {
    */
   fetchEvents(name: string, query: SyncOptions): PeerResult<SyncResponse>;
   /** Reads the changes feed of one of our naras. */
-  fetchChanges(name: string, request: ChangesRequest): PeerResult<ChangesResponse>;
+  readFeed(name: string, request: FeedRequest): PeerResult<FeedResponse>;
+  /** Fetches from one of our naras the events that its feed has listed, or greetings. */
+  lookUpEvents(name: string, request: LookupRequest): PeerResult<LookupResponse>;
   /** Asks a resident how up to `maxAppearances` naras look. It omits those that it does not know. */
   fetchAppearances(name: string, names: readonly string[]): PeerResult<readonly KnownAppearance[]>;
   /**
@@ -350,7 +355,8 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
   ): PeerResult<Value> => {
     const response = await requestText(name, request);
     if (!response.ok) return response;
-    const read = decodeGoStream(type, response.value.text);
+    const size = request.maxBodyBytes;
+    const read = decodeGoStream(type, response.value.text, { ...plazaLimits, size });
     return read.ok ? read : unreadable(request, "response", read.error);
   };
 
@@ -371,14 +377,32 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
   };
 
   /** Traces a verified list, and those of its events that could not be read. */
-  const traceList = (name: string, { path }: PeerRequest, { ids, drops }: EventList): void => {
+  const traceList = (
+    name: string,
+    { path }: PeerRequest,
+    count: number,
+    drops?: EventList["drops"],
+  ): void => {
     if (tracer?.record === undefined) return;
     const listOf = (eventCount: number) =>
       tracedRequest(path, name, { isResponse: true, eventCount });
-    tracer.record({ type: "received", message: listOf(ids.length) });
-    for (const [reason, count] of drops)
-      tracer.record?.({ type: "dropped", reason, message: listOf(count) });
+    tracer.record({ type: "received", message: listOf(count) });
+    for (const [reason, dropped] of drops ?? [])
+      tracer.record?.({ type: "dropped", reason, message: listOf(dropped) });
   };
+
+  const requestPacked = <Value extends { readonly events: PackedEvents }>(
+    name: string,
+    type: GoType<Value>,
+    request: PeerRequest,
+  ): PeerResult<Value> =>
+    withListRequest(async (hostHooks) => {
+      const limited = { ...request, maxBodyBytes: maxFeedBytes, ...hostHooks };
+      const response = await requestJson(name, type, limited);
+      const eventCount = (response.ok && response.value.events.bodies?.length) || 0;
+      if (eventCount > 0) traceList(name, request, eventCount);
+      return response;
+    });
 
   const ping = async (name: string, addresses: readonly string[]): PeerResult<PingResult> => {
     const sentMs = clock.monotonicMs();
@@ -428,9 +452,11 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     fetchEvents: (name: string, query: SyncOptions): PeerResult<SyncResponse> =>
       withListRequest(async (hostHooks) => {
         const body = encodeGo(syncRequest, toSyncRequest(me.name, query));
-        const isShort = query.mode === "ids" || query.mode === "greetings";
-        const maxBodyBytes = isShort ? maxListedBytes : maxBatchBytes;
-        const request = { ...post("/events/sync", body), maxBodyBytes, ...hostHooks };
+        const request = {
+          ...post("/events/sync", body),
+          maxBodyBytes: maxBatchBytes,
+          ...hostHooks,
+        };
         const read = await requestList(name, request, readSyncResponse);
         if (!read.ok) return read;
         if (read.value.from !== name) {
@@ -449,15 +475,14 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
             "the signature of the list of events is invalid",
           );
         }
-        traceList(name, request, read.value);
+        traceList(name, request, read.value.ids.length, read.value.drops);
         return read;
       }),
 
-    fetchChanges: (name, request) =>
-      requestJson(name, changesResponse, {
-        ...post("/events/changes", encodeGo(changesRequest, request)),
-        maxBodyBytes: maxChangesBytes,
-      }),
+    readFeed: (name, request) =>
+      requestPacked(name, feedResponse, post("/events/feed", encodeGo(feedRequest, request))),
+    lookUpEvents: (name, request) =>
+      requestPacked(name, lookupResponse, post("/events/lookup", encodeGo(lookupRequest, request))),
 
     async fetchAppearances(name, names) {
       const response = await requestJson(name, appearancesResponse, {
@@ -481,7 +506,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
         if (!(await verifyListAndConfirmName(deps, name, (key) => zineClaim(read.value, key)))) {
           return untrusted(request, "invalid_signature", "the signature of the zine is invalid");
         }
-        traceList(name, request, read.value);
+        traceList(name, request, read.value.ids.length, read.value.drops);
         return read;
       }),
 
@@ -594,5 +619,4 @@ const toSyncRequest = (from: string, query: SyncOptions) => ({
   slice_total: 0n,
   max_events: BigInt(query.maxEvents ?? 0),
   unfiltered: true,
-  ids: query.ids ?? null,
 });

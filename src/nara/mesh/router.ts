@@ -26,12 +26,9 @@ import {
   type EndpointRequest,
   type PublicEndpoint,
 } from "./endpoints/endpoint.ts";
+import { feedEndpoints } from "./endpoints/events-feed.ts";
 import { eventsImportEndpoint } from "./endpoints/events-import.ts";
-import {
-  checkpointsAllEndpoint,
-  eventsChangesEndpoint,
-  eventsSyncEndpoint,
-} from "./endpoints/events-sync.ts";
+import { checkpointsAllEndpoint, eventsSyncEndpoint } from "./endpoints/events-sync.ts";
 import { coordinatesEndpoint, peerQueryEndpoint, pingEndpoint } from "./endpoints/peer-info.ts";
 import {
   dropReasons,
@@ -216,7 +213,7 @@ const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
   coordinatesEndpoint(deps),
   peerQueryEndpoint(deps),
   eventsSyncEndpoint(deps),
-  eventsChangesEndpoint(deps),
+  ...feedEndpoints(deps),
   gossipZineEndpoint(deps),
   dmEndpoint(deps),
   worldRelayEndpoint(deps),

@@ -7,11 +7,7 @@
  * | `sample` | a weighted random sample (sample.ts) |
  * | `page` | all events, with cursor pagination |
  * | `recent` | the latest events |
- * | `ids` | the events that the request lists |
- * | `greetings` | the latest hey_there and chau of each subject |
  * | anything else (legacy) | every n-th event |
- *
- * `ids` and `greetings` are extensions, which a Go nara takes for the legacy mode.
  */
 
 import { maxBatchEvents, maxSyncEvents } from "../base/limits.ts";
@@ -27,7 +23,6 @@ import {
   text,
   type ValueOf,
 } from "../codec/go-types.ts";
-import { isHeartbeat } from "../events/social.ts";
 import {
   actorOf,
   newestFirst,
@@ -36,7 +31,6 @@ import {
   targetOf,
 } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
-import { maxChanges } from "./changes.ts";
 import type { Author } from "./event-list.ts";
 import { filterPool, sampleEvents } from "./sample.ts";
 import {
@@ -68,8 +62,6 @@ export const syncRequest = struct({
    * from Go naras (life/go-naras.ts), because they sync before their first heartbeat.
    */
   unfiltered: omitEmpty(bool),
-  /** The events for the mode `ids`. */
-  ids: omitEmpty(list(text, maxChanges)),
 });
 
 export interface SyncResponder extends Author {
@@ -94,12 +86,6 @@ export interface SyncFilter {
 
 const noFilter: SyncFilter = { services: null, subjects: null };
 
-/**
- * A flag that a request can list among its `services` to exclude heartbeats, which make up most
- * social events. The reference ignores the flag, and still sends heartbeats.
- */
-export const withoutHeartbeats = "without-evidence";
-
 /** Returns a predicate for the events that match the filter. */
 export function matcherOf({ services, subjects }: SyncFilter): (event: SyncEvent) => boolean {
   const kinds = new Set<string>(services);
@@ -107,7 +93,6 @@ export function matcherOf({ services, subjects }: SyncFilter): (event: SyncEvent
   if (kinds.size === 0 && names.size === 0) return () => true;
   return (event) =>
     (kinds.size === 0 || kinds.has(event.kind)) &&
-    !(event.kind === "social" && kinds.has(withoutHeartbeats) && isHeartbeat(event.payload)) &&
     (names.size === 0 || names.has(actorOf(event)) || names.has(targetOf(event)));
 }
 
@@ -142,19 +127,6 @@ export function eventsForRequest(
       return filterPool(ledger.sharedSamplePool(), maySend);
     case "page":
       return ledger.since(parseCursor(request.cursor), maxBatchEvents, isIncluded);
-    case "ids":
-      // The requester has learnt the id of a service event by naming its kind to the changes feed.
-      return [...new Set(request.ids)]
-        .flatMap((id) => ledger.get(id) ?? [])
-        .filter((event) =>
-          event.kind === "service"
-            ? request.unfiltered && !ledger.mentionsBlocked(event)
-            : isIncluded(event),
-        );
-    case "greetings":
-      return [...new Set(request.subjects)]
-        .flatMap((name) => [ledger.targeting("hey-there", name), ledger.targeting("chau", name)])
-        .flatMap((greetings) => newestFirst<SyncEvent>(greetings).find(isIncluded) ?? []);
     case "recent": {
       const last = ledger.newest(recentSize(request), isIncluded).at(-1);
       // Include all events with the oldest selected timestamp. `recentEvents` then chooses among

@@ -1,6 +1,9 @@
 /** Tests that events which no zine has delivered still reach everybody (promise 11). */
 import { expect, test } from "vitest";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
+import type { MeshSend, MeshTransport } from "../../../src/nara/base/ports.ts";
+import { pick } from "../../../src/nara/base/random.ts";
+import { err, ok } from "../../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
 import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
 import { heyTherePayload } from "../../../src/nara/events/presence.ts";
@@ -13,9 +16,12 @@ import { createIdentity } from "../../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../../src/nara/identity/soul.ts";
 import type { Nara } from "../../../src/nara/nara.ts";
-import { maxChanges } from "../../../src/nara/sync/changes.ts";
+import { historyService } from "../../../src/nara/services/history/history.ts";
+import { maxMissingKeys } from "../../../src/nara/services/history/missing-keys.ts";
+import { maxChanges, windowSize } from "../../../src/nara/sync/changes.ts";
 import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
 import { storesSocial } from "../../../src/nara/trust/personality-filter.ts";
+import { createSeededRandom } from "../../../src/simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../../support/network.ts";
 
@@ -36,23 +42,24 @@ async function startScene(residentNames: readonly string[], otherNames: readonly
   const network = createNetwork({ crypto, meshLatencyMs: 10, plazaLatencyMs: 10 });
   const { clock } = network;
   let devices = 0;
-  const join = (name: string): Nara =>
+  const join = (name: string, wrapMesh = (mesh: MeshTransport) => mesh): Nara =>
     network.join(name, {
+      wrapMesh,
       seed: soulOf(name).seed,
       meshIp: `100.64.0.${++devices}`,
       bootstrapPeers: residentNames.map(soulOf),
       preferences: { ...defaultPreferences, teasesOthers: false },
     });
-  const residents = residentNames.map(join);
-  const others = otherNames.map(join);
+  const residents = residentNames.map((name) => join(name));
+  const others = otherNames.map((name) => join(name));
   await clock.pass({ minutes: 3 });
 
   /** Returns the hey_there and the teases of a nara that left before anybody else came. */
-  const eventsOf = (name: string, count = 1, ageMs = hourMs) => {
+  const eventsOf = (name: string, count = 1, ageMs = hourMs, target = otherNames[0]!) => {
     const author = testIdentityNamed(name, crypto);
     const sign = (event: SyncEvent) => signSyncEvent(event, name, author.keyPair);
     const atNs = clock.nowNs() - nsOfMs(ageMs);
-    const payload = { type: "tease", actor: name, target: otherNames[0]!, reason: "random" };
+    const payload = { type: "tease", actor: name, target, reason: "random" };
     return {
       author,
       greeting: sign(newSyncEvent("hey-there", atNs, heyTherePayload({ ...author, meshIp: "" }))),
@@ -76,7 +83,7 @@ async function startScene(residentNames: readonly string[], otherNames: readonly
     return network.mesh.traffic
       .slice(before)
       .map(({ request }) => fromUtf8(request.body))
-      .filter((body) => body.includes('"mode":"ids"'));
+      .filter((body) => body.includes('"greetings":false'));
   };
   return { ...network, residents, others, join, eventsOf, add, plant, fetchesDuring };
 }
@@ -131,31 +138,34 @@ test.each(["proven", "provisional"])(
   },
 );
 
-test.each([50, 300])("a late key still counts after %i names without any", async (count) => {
-  const scene = await startScene([], ["ana", "bob"]);
-  const [ana, bob] = scene.others as [Nara, Nara];
-  const plantWithoutGreeting = async (name: string) => {
-    const events = scene.eventsOf(name);
-    bob.runtime.directory.pin(name, undefined, events.author.publicKey);
-    await scene.add(bob, events.teases);
-    return events;
-  };
-  for (let index = 0; index < count; index++) await plantWithoutGreeting(`before-${index}`);
-  const { greeting, teases } = await plantWithoutGreeting("guest");
-  await scene.clock.pass({ minutes: 5 });
-  for (let index = 0; index < count; index++) await plantWithoutGreeting(`after-${index}`);
-  await scene.clock.pass({ minutes: 5 });
-  await scene.add(ana, [greeting]);
-  await scene.clock.pass({ minutes: 5 });
-  expect(heldBy(ana, teases)).toEqual(teases);
-});
+test.each([50, maxMissingKeys + 100])(
+  "a late key still counts after %i names without any",
+  async (count) => {
+    const scene = await startScene([], ["ana", "bob"]);
+    const [ana, bob] = scene.others as [Nara, Nara];
+    const plantWithoutGreeting = async (name: string) => {
+      const events = scene.eventsOf(name);
+      bob.runtime.directory.pin(name, undefined, events.author.publicKey);
+      await scene.add(bob, events.teases);
+      return events;
+    };
+    for (let index = 0; index < count; index++) await plantWithoutGreeting(`before-${index}`);
+    const { greeting, teases } = await plantWithoutGreeting("guest");
+    await scene.clock.pass({ minutes: 5 });
+    for (let index = 0; index < count; index++) await plantWithoutGreeting(`after-${index}`);
+    await scene.clock.pass({ minutes: 5 });
+    await scene.add(ana, [greeting]);
+    await scene.clock.pass({ minutes: 5 });
+    expect(heldBy(ana, teases)).toEqual(teases);
+  },
+);
 
 test("a page of events that only one of two peers can verify does not block their feed", async () => {
   const scene = await startScene([], ["alice", "bob"]);
   const [alice, bob] = scene.others as [Nara, Nara];
   // A stranger gives them different keys for one name.
   bob.runtime.directory.pin("twin", undefined, testIdentityNamed("other twin", crypto).publicKey);
-  const disputed = await scene.plant(alice, "twin", maxChanges + 100);
+  const disputed = await scene.plant(alice, "twin", 600);
   const later = await scene.plant(alice, "guest");
   await scene.clock.pass({ minutes: 10 });
   expect(heldBy(bob, [...disputed, ...later])).toEqual(later);
@@ -190,7 +200,7 @@ test("a page starts from a window of the latest teases, however many authors the
     );
   const page = scene.join("page");
   await scene.clock.pass({ minutes: 10 });
-  expect(heldBy(page, teases).length).toBeLessThanOrEqual(maxChanges);
+  expect(heldBy(page, teases).length).toBeLessThanOrEqual(windowSize);
   // The window also holds a few events about the naras that have just arrived.
   expect(heldBy(page, teases.slice(-490))).toHaveLength(490);
 });
@@ -206,4 +216,65 @@ test.each([
     await scene.clock.pass({ ms: 100 });
   await scene.clock.pass({ seconds });
   expect(heldBy(newcomer, teases)).toEqual(teases);
+});
+
+test.each(
+  ["a page", "an equal peer"].flatMap((role) => [1, 2, 3].map((seed) => [role, seed] as const)),
+)(
+  "%s whose wait for the history has ended under load gets all of it by itself (seed %i)",
+  async (role, seed) => {
+    const scene = await startScene(role === "a page" ? ["chill-rita", "rosa"] : [], ["ana"]);
+    const teases: SyncEvent[] = [];
+    for (let index = 0; index < 12; index++)
+      teases.push(
+        ...(await scene.plant(
+          scene.residents[1] ?? scene.others[0]!,
+          `guest-${index}`,
+          200,
+          hourMs,
+          `guest-${index ^ 1}`,
+        )),
+      );
+    const random = createSeededRandom(`${role} ${seed}`);
+    let isUnderLoad = true;
+    const faults: readonly MeshSend[] = [
+      async () => err({ type: "unreachable", message: "" }),
+      async () => ok({ status: 503, headers: new Map(), body: new Uint8Array() }),
+      () => new Promise(() => {}),
+    ];
+    const reader = scene.join("reader", (mesh) => ({
+      ...mesh,
+      send: (...request) =>
+        (isUnderLoad && random.fraction() < 0.3 * seed ? pick(faults, random)! : mesh.send)(
+          ...request,
+        ),
+    }));
+    const waiting = new AbortController();
+    void reader.runtime.apiOf(historyService).waitUntilComplete(waiting.signal);
+    await scene.clock.pass({ seconds: Math.floor(30 * random.fraction()) });
+    waiting.abort();
+    await scene.clock.pass({ seconds: Math.floor(600 * random.fraction()) });
+    isUnderLoad = false;
+    await scene.clock.pass({ minutes: 3 });
+    expect(heldBy(reader, teases)).toHaveLength(teases.length);
+    expect(scene.errors).toEqual([]);
+  },
+);
+
+test("an empty ledger gets the events without a round of ids, and each only once", async () => {
+  const scene = await startScene(["rosa", "ruth"], ["ana"]);
+  const teases = await scene.plant(scene.residents[0]!, "guest", 600);
+  await scene.clock.pass({ minutes: 10 });
+  const page = scene.join("page");
+  const before = scene.mesh.traffic.length;
+  void page.runtime.apiOf(historyService).waitUntilComplete();
+  await scene.clock.pass({ minutes: 1 });
+  expect(heldBy(page, teases)).toHaveLength(teases.length);
+  const received = scene.mesh.traffic
+    .slice(before)
+    .filter(({ from }) => from === page.runtime.mesh.address())
+    .map(({ response }) => fromUtf8(response.body))
+    .join();
+  for (const { id, sig } of teases)
+    expect([received.includes(id), received.split(sig).length - 1]).toEqual([false, 1]);
 });

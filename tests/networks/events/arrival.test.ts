@@ -47,12 +47,16 @@ test("a page learns about a long-departed nara from only one bootstrap peer", as
   );
   expect(lists.length).toBeGreaterThan(3);
   expect(lists.filter((list) => list.includes('"early"'))).toHaveLength(1);
-  const fetched: WireEvent[] = responsesTo(network, 5, "/events/sync").flatMap(
-    ({ events }) => events ?? [],
-  );
-  const ofEarly = fetched.filter(({ emitter, svc }) => emitter === "early" && svc === "social");
-  const waves = ofEarly.filter(({ social }) => social?.reason === "wave");
-  expect(waves.length).toBeLessThanOrEqual(2 * new Set(waves.map(({ id }) => id)).size);
+  const waves = ["/events/feed", "/events/lookup"]
+    .flatMap((path) => responsesTo(network, 5, path))
+    .flatMap(({ events: { bodies, signatures } }) =>
+      signatures.filter((_: string, index: number) => {
+        const { actor, reason } = bodies[index].social ?? {};
+        return actor === "early" && reason === "wave";
+      }),
+    );
+  expect(waves).not.toEqual([]);
+  expect(waves).toEqual([...new Set(waves)]);
 });
 
 test("zines to a page omit the heartbeats of other naras, but zines between bootstrap peers include them", async () => {

@@ -25,7 +25,7 @@ const requestsTo = (network: AppNetwork, path: string, address?: string) =>
 const wrapMesh = (mesh: MeshTransport): MeshTransport => ({
   ...mesh,
   send: async (url, request, limits) =>
-    request.target === "/events/changes" ? ok(notFound()) : mesh.send(url, request, limits),
+    request.target === "/events/feed" ? ok(notFound()) : mesh.send(url, request, limits),
 });
 
 const joinAll = (network: AppNetwork, names: readonly string[]): readonly AppNara[] =>

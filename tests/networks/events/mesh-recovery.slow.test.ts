@@ -8,6 +8,7 @@ import type { AppNara } from "../../../src/app/app-nara.ts";
 import { ownCloutService } from "../../../src/app/services/own-clout/own-clout.ts";
 import type { RecoveryView } from "../../../src/app/view/view.ts";
 import { zineSpanNs } from "../../../src/nara/base/limits.ts";
+import { decodeGo } from "../../../src/nara/codec/go-types.ts";
 import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
 import {
   newSyncEvent,
@@ -17,6 +18,8 @@ import {
 import { memoryProfile } from "../../../src/nara/identity/host.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
+import { lookupResponse } from "../../../src/nara/sync/changes.ts";
+import { unpackEvents } from "../../../src/nara/sync/packed-events.ts";
 import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../../support/app-network.ts";
@@ -40,23 +43,19 @@ const addEvents = async (nara: AppNara, events: readonly SyncEvent[]): Promise<v
   await nara.runtime.ingestion.ingest(events, { path: "import", from: nara.name });
 };
 
-/**
- * Advances the clock, and returns the sync requests that `requester` sends meanwhile, except those
- * that are limited to certain subjects, or to the ids from a changes feed.
- */
-async function historyRequestsDuring(
+/** Advances the clock, and returns the requests for checkpoints that the nara at `meshIp` sends meanwhile. */
+async function checkpointRequestsDuring(
   network: AppNetwork,
-  requester: string,
+  meshIp: string,
   span: Parameters<AppNetwork["clock"]["pass"]>[0],
 ): Promise<readonly unknown[]> {
   const before = network.mesh.traffic.length;
   await network.clock.pass(span);
   return network.mesh.traffic
     .slice(before)
-    .filter(({ request }) => request.target === "/events/sync")
+    .filter(({ from, request }) => from === meshIp && request.target === "/events/feed")
     .map(({ request }) => JSON.parse(fromUtf8(request.body)))
-    .filter(({ from, subjects }) => from === requester && subjects === null)
-    .filter(({ mode }) => mode !== "ids");
+    .filter(({ parts }) => parts.includes("checkpoints"));
 }
 
 const isByWitness = ({ emitter }: SyncEvent): boolean => emitter === "witness";
@@ -131,7 +130,7 @@ test("a checkpoint about a nara whose id is unknown is requested again later", a
   expect(listCheckpointsAbout(ivan.runtime, "alice")).toEqual(
     listCheckpointsAbout(alice.runtime, "alice"),
   );
-  expect(await historyRequestsDuring(network, "ivan", { minutes: 10 })).toEqual([]);
+  expect(await checkpointRequestsDuring(network, "100.64.0.14", { minutes: 10 })).toEqual([]);
 });
 
 test("a nara stops requesting history once its neighbours have sent everything", async () => {
@@ -149,13 +148,16 @@ test("a nara stops requesting history once its neighbours have sent everything",
   const later = network.mesh.traffic.slice(before);
   // Each nara polls one changes feed every two minutes, and fetches only what is new.
   const sentTo = (path: string) => later.filter(({ request }) => request.target === path);
-  expect(sentTo("/events/changes").length).toBeLessThanOrEqual(30 * (names.length + 1));
-  const fetched = sentTo("/events/sync").flatMap(({ from, response }) =>
-    JSON.parse(fromUtf8(response.body)).events.map(({ id, ts }: { id: string; ts: number }) => {
-      expect(Number(network.clock.nowNs()) - ts).toBeLessThan(70 * 60e9);
+  expect(sentTo("/events/feed").length).toBeLessThanOrEqual(30 * (names.length + 1));
+  expect(sentTo("/events/sync")).toEqual([]);
+  const fetched = sentTo("/events/lookup").flatMap(({ from, response }) => {
+    const found = decodeGo(lookupResponse, fromUtf8(response.body));
+    if (!found.ok) throw new Error(found.error);
+    return unpackEvents(found.value.events).map(({ id, tsNs }) => {
+      expect(Number(network.clock.nowNs() - tsNs)).toBeLessThan(70 * 60e9);
       return `${from} ${id}`;
-    }),
-  );
+    });
+  });
   expect(fetched).toEqual([...new Set(fetched)]);
   expect(later.filter(({ request }) => request.target.startsWith("/peer/query"))).toEqual([]);
 });
@@ -185,7 +187,7 @@ test("if the relay fails during a recovery, the received events are retained and
   expect(recoveryProgress).toBeNull();
   expect(lastRecovery).toMatchObject({ sources: ["alice"] });
   expect(lastRecovery?.eventCount).toBeGreaterThan(half?.eventCount ?? 0);
-  expect(countWitnessEvents(carol)).toBeGreaterThan(1500);
+  expect(countWitnessEvents(carol)).toBe(2500);
 });
 
 test("an unresponsive neighbour does not prevent a nara from querying the other neighbours", async () => {
@@ -202,17 +204,23 @@ test("an unresponsive neighbour does not prevent a nara from querying the other 
   expect(carol.view().mesh.lastRecovery).toMatchObject({ sources: ["bob"] });
 });
 
-test("a neighbour that sends invalid responses is abandoned immediately", async () => {
+test("a neighbour that sends invalid responses is asked rarely, and supplies no history", async () => {
   const network = createAppNetwork({ crypto });
   network.join("alice", { meshIp: "100.64.0.1" });
   await network.clock.pass({ minutes: 3 });
   network.mesh.tamper((response) => ({ ...response, body: response.body.map((byte) => byte ^ 1) }));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
   await network.clock.pass({ minutes: 2 });
-  expect(carol.view().mesh.lastRecovery).toMatchObject({
-    eventCount: 0,
-    sources: [],
+  expect(carol.view().mesh).toMatchObject({
+    recoveryProgress: { eventCount: 0, sources: [] },
+    lastRecovery: null,
   });
+  const before = network.mesh.traffic.length;
+  await network.clock.pass({ minutes: 10 });
+  const requests = network.mesh.traffic
+    .slice(before)
+    .filter(({ from, request }) => from === "100.64.0.3" && request.target.startsWith("/events/"));
+  expect(requests.length).toBeLessThan(40);
 });
 
 test("a nara without neighbours waits, and queries the first neighbour that joins", async () => {

@@ -65,7 +65,7 @@ test("a read-only nara marks online and starts no howdy coordinator (presence-an
 });
 
 test.each([
-  ["boot recovery is not for read-only naras, nor is background sync (§3)", "/events/sync"],
+  ["boot recovery is not for read-only naras, nor is background sync (§3)", "/events/"],
   ["a round of zines is skipped if read-only (events-and-ledger §7)", "/gossip/zine"],
   ["a read-only nara sends no pings for its coordinates (reference, coordinates)", "/ping"],
   ["a read-only nara sends no requests over the mesh (reference: it has no mesh)", "/"],

@@ -17,7 +17,7 @@ import type { Nara } from "../../../src/nara/nara.ts";
 import { service } from "../../../src/nara/runtime/service.ts";
 import { storedEvent } from "../../../src/nara/runtime/stored-event.ts";
 import { historyService } from "../../../src/nara/services/history/history.ts";
-import { maxChanges } from "../../../src/nara/sync/changes.ts";
+import { maxChanges, windowSize } from "../../../src/nara/sync/changes.ts";
 import { addEvent } from "../../../src/nara/testing/add-event.ts";
 import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
@@ -136,7 +136,7 @@ test("a run without the plugin serves no entries, but does not lose them", async
 
 test("a page gets all entries, however many more they are than its window", async () => {
   const server = await startGuestbook();
-  const authors = Array.from({ length: 2 * maxChanges + 1 }, (_, index) => `guest-${index}`);
+  const authors = Array.from({ length: 2 * windowSize + 1 }, (_, index) => `guest-${index}`);
   const entries = authors.map((name) =>
     craft(name, name, server.clock.nowNs() - 10n ** 15n, {}, server.crypto),
   );
@@ -345,6 +345,7 @@ test("pages exchange entries that no resident stores", async () => {
 test("no zine, broadcast or sync mode of the specification carries an entry", async () => {
   const { ana, bob, join, clock, mesh, broker } = await startPeers();
   const { id } = await sign(ana, "Hello");
+  const { sig } = ana.runtime.ledger.get(id)!;
   const other = join("cleo", { meshIp: "100.64.0.9" });
   await clock.pass({ minutes: 40 });
   for (const mode of ["sample", "page", "recent", undefined] as const) {
@@ -353,12 +354,12 @@ test("no zine, broadcast or sync mode of the specification carries an entry", as
     expect((await unwrap(fetching)).ids).toEqual([]);
   }
   const carriers = mesh.traffic.filter(({ request, response }) =>
-    [request, response].some(({ body }) => fromUtf8(body).includes(id)),
+    [request, response].some(({ body }) => [id, sig].some((it) => fromUtf8(body).includes(it))),
   );
   expect(messagesAt(bob)).toEqual(["Hello"]);
   expect(carriers.map(({ from, baseUrl }) => `${from} ${baseUrl}`).join()).not.toContain(".0.9");
   expect(new Set(carriers.map(({ request }) => request.target))).toEqual(
-    new Set(["/dm", "/events/changes"]),
+    new Set(["/dm", "/events/feed"]),
   );
   expect(broker.traffic.filter(({ payload }) => fromUtf8(payload).includes(id))).toEqual([]);
 });
@@ -474,7 +475,7 @@ test.each(["pinned", "forgotten"])(
 
 test("the history is not loaded until an equal peer has supplied all pages of its feed", async () => {
   const { ana, join, clock } = await startPeers();
-  const entries = numberedEntries("guest", 5 * maxChanges, clock.nowNs());
+  const entries = numberedEntries("guest", 2.5 * maxChanges, clock.nowNs());
   await Promise.all([ana.restoreEvents(entries), clock.pass({ seconds: 1 })]);
   const reader = join("fred", { meshIp: "100.64.0.9", services });
   const counted = historyOf(reader)

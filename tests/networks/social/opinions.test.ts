@@ -103,33 +103,35 @@ async function openOldVillage() {
   const page = join("page", {
     meshIp: "100.64.0.2",
     bootstrapPeers: [lumi.runtime.me],
-    wrapMesh: redirect("/events/changes", (path) =>
+    wrapMesh: redirect("/events/feed", (path) =>
       ++link.requests > link.allowedPages ? "/broken" : path,
     ),
   });
   await clock.pass({ minutes: 1 });
   const readLadder = async () =>
-    (await Promise.all([page.listClout(), clock.pass({ seconds: 5 })]))[0];
+    (await Promise.all([page.listClout(), clock.pass({ seconds: 15 })]))[0];
   const readProfile = async (name: string) =>
-    (await Promise.all([unwrap(page.describeLife(name)), clock.pass({ seconds: 5 })]))[0];
-  return { link, readLadder, readProfile };
+    (await Promise.all([unwrap(page.describeLife(name)), clock.pass({ seconds: 15 })]))[0];
+  return { clock, link, readLadder, readProfile };
 }
 
-test("a profile has a nara's whole clout, but no scores to rank it by until all have been fetched", async () => {
+test("a profile has a nara's whole clout, and the scores to rank it by", async () => {
   const { readLadder, readProfile } = await openOldVillage();
   const { points, scores } = await readProfile("bob");
-  expect(scores).toBeUndefined();
   const all = (await unwrap(readLadder())).toSorted((a, b) => b.points - a.points);
   expect(all.slice(0, 2)).toMatchObject([{ name: "bob" }, { name: "carol" }]);
   expect(points).toBeCloseTo(all[0]!.points, 2);
-  expect((await readProfile("carol")).scores).toHaveLength(all.length);
+  expect(scores).toHaveLength(all.length);
 });
 
-test("a feed that breaks off yields no ladder, and is not asked again until the next query", async () => {
-  const { link, readLadder } = await openOldVillage();
-  Object.assign(link, { requests: 0, allowedPages: 1 });
+test("a feed that breaks off yields no ladder and no clout of others, until it has resumed by itself", async () => {
+  const { clock, link, readLadder, readProfile } = await openOldVillage();
+  Object.assign(link, { requests: 0, allowedPages: 0 });
   expect(await readLadder()).toMatchObject({ ok: false });
-  expect(link.requests).toBeLessThan(4);
+  expect(await readProfile("bob")).toMatchObject({ points: undefined, scores: undefined });
+  expect(link.requests).toBeLessThan(15);
   link.allowedPages = Infinity;
+  await clock.pass({ minutes: 1 });
+  link.allowedPages = 0;
   expect(await unwrap(readLadder())).toContainEqual(expect.objectContaining({ name: "bob" }));
 });

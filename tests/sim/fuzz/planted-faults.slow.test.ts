@@ -75,8 +75,8 @@ const faults: readonly PlantedFault[] = [
   },
   {
     title: "rejected events hold a feed's cursor",
-    file: "services/history/feed-reader.ts",
-    edit: ["return hasFetchedKeys &&", "return !hasInvalidSignatures && hasFetchedKeys &&"],
+    file: "services/history/subscription.ts",
+    edit: ["return hasKeys;", "return hasKeys && result.disputed.length === 0;"],
     network: "peers",
     rules: [...spreadRules, "stored-event"],
   },

@@ -13,6 +13,7 @@
  */
 
 import * as v from "valibot";
+import { detach } from "../../../nara/base/listeners.ts";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
@@ -21,7 +22,6 @@ import { isOnline } from "../../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { historyService } from "../../../nara/services/history/history.ts";
-import { maxReplyDelayMs } from "../../../nara/services/presence/howdy-responder.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { cloutCauses } from "./clout-reasons.ts";
 import { createCloutReports } from "./clout-reports.ts";
@@ -143,7 +143,7 @@ export const ownCloutService = builtInService({
      * neighbour, because the user may close the page before the next zine goes out.
      */
     const exchangeEvents = async (ownEvent: SyncEvent): Promise<void> => {
-      await history.fetchCloutNews(ownEvent.tsNs - lookBackNs);
+      await history.fetchOwnNews(ownEvent.tsNs - lookBackNs);
       for (const name of history.rankPeers().slice(0, maxOffers)) {
         const sent = await nara.mesh.client.sendEvent(name, ownEvent);
         if (sent.ok && sent.value) return;
@@ -172,11 +172,8 @@ export const ownCloutService = builtInService({
       updateSoon();
       if (state !== "alone" || !presence.neighbours().some(isOnline)) return;
       state = "fetching";
-      // Wait until the other neighbours have sent their howdys too.
-      nara.after(maxReplyDelayMs, async () => {
-        await history.fetchOwnClout();
-        if (state === "fetching") beginFollowing();
-      });
+      const fetched = history.fetchOwnClout().then(() => state === "fetching" && beginFollowing());
+      detach(fetched, nara.log);
     };
 
     presence.onNeighbourChange(neighbourChanged);
@@ -246,17 +243,16 @@ export const ownCloutService = builtInService({
         ),
       },
       /**
-       * Fetches the events of one nara, and returns its clout, which is undefined if they cannot be
-       * fetched. The scores of all naras are included only if they are complete: a page knows all
-       * of its own clout, but perhaps only the latest of others, and would flatter itself.
+       * Fetches all that counts, and returns a nara's clout and the scores of all naras. They are
+       * undefined if that fails: a page then knows its own clout, but only the latest of others.
        */
       async fetchCloutOf(name: string) {
-        const isCurrent = (): boolean => state === "off" || state === "following";
-        const isKnown = (name === me.name || (await history.fetchCloutOf(name))) && isCurrent();
-        const scores = listScores();
+        const hasAll = await history.fetchAllClout();
+        const scores = state === "off" || state === "following" ? listScores() : undefined;
+        const points = scores && (scores.find((score) => score.name === name)?.points ?? 0);
         return {
-          points: isKnown ? (scores.find((score) => score.name === name)?.points ?? 0) : undefined,
-          scores: history.hasAllClout() && isCurrent() ? scores : undefined,
+          points: hasAll || name === me.name ? points : undefined,
+          scores: hasAll ? scores : undefined,
         };
       },
       /**

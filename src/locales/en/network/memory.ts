@@ -33,6 +33,5 @@ export const memory = {
     running: (count: number) => `Asking the neighbours: ${events(count)} recovered so far…`,
     finished: (count: number, sources: number) =>
       `Started empty, and recovered ${events(count)} from ${sources} ${sources === 1 ? "neighbour" : "neighbours"}.`,
-    unanswered: "Started empty. No neighbour sent its memories.",
   },
 };

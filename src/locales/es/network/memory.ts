@@ -30,6 +30,5 @@ export const memory: typeof english.memory = {
     running: (count) => `Preguntando a los vecinos: ${events(count)} por ahora…`,
     finished: (count, sources) =>
       `Empezó vacía y recuperó ${events(count)} de ${sources} ${sources === 1 ? "vecino" : "vecinos"}.`,
-    unanswered: "Empezó vacía. Ningún vecino envió sus recuerdos.",
   },
 };

@@ -140,8 +140,8 @@ export interface EndpointDeps
   /** Additional endpoints, such as those that only residents serve. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
   readonly ingestion: Ingestion;
-  /** The kinds of events that this nara's services store. If undefined, there are none. */
-  readonly serviceKinds?: { labels(): readonly string[] };
+  /** Returns the classes of interactions and the labels of service events that this nara stores. */
+  interests?(): readonly string[];
   readonly workBudget: WorkBudget;
   /** Returns this nara's mesh address (`MeshIP`), if it has one. */
   meshIp(): string | undefined;

@@ -5,11 +5,10 @@
 import { memoize } from "../../base/bounded-map.ts";
 import { maxFrameBytes, maxSyncEvents } from "../../base/limits.ts";
 import type { Clock } from "../../base/ports.ts";
-import { bool, decodeGo, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
+import { bool, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
 import { findRepeatedReports, maySendToGo, reportsAmongGoNaras } from "../../life/go-naras.ts";
-import { changesRequest, changesResponse, listChanges } from "../../sync/changes.ts";
 import {
   eventsForRequest,
   readSyncRequest,
@@ -84,30 +83,6 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
       if (request.value.mode === "sample") return write(request.value);
       const cacheKey = encodeGo(syncRequest, { ...request.value, from: "" });
       return cache.getOrWrite(cacheKey, () => write(request.value));
-    },
-  };
-}
-
-/** Creates `/events/changes`, which lists the ids of events in their order of arrival. */
-export function eventsChangesEndpoint(deps: EndpointDeps): Endpoint {
-  const { clock, ledger, lives, serviceKinds } = deps;
-  const source = { ledger, epoch: clock.nowNs(), hasExpired: lives.hasExpired };
-  return {
-    path: "/events/changes",
-    isAuthenticated: true,
-    onlyReads: true,
-    maxBodyBytes: maxFrameBytes,
-    cost: "measured",
-    servesHistory: true,
-    handle({ method, body }) {
-      if (method !== "POST") return methodNotAllowed();
-      const request = decodeGo(changesRequest, body);
-      if (!request.ok) return textResponse(400, "Invalid JSON");
-      const stored = serviceKinds?.labels() ?? [];
-      return goJsonResponse(changesResponse, {
-        ...listChanges(request.value, source),
-        lacks_kinds: request.value.service_kinds?.some((it) => !stored.includes(it)) ?? false,
-      });
     },
   };
 }

@@ -5,7 +5,7 @@ import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import { err } from "../../base/result.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
-import { changesRequest } from "../../sync/changes.ts";
+import { feedRequest, lookupRequest } from "../../sync/changes.ts";
 import { createMeshNara, testIdentityNamed } from "../../testing/mesh-nara.ts";
 import { createMeshClient, type MeshClient } from "../client.ts";
 import { acquaintancesResponse } from "../endpoints/acquaintances.ts";
@@ -50,7 +50,8 @@ test("a relay forwards all requests that naras send to each other", async () => 
     fetchCoordinates: () => client.fetchCoordinates("bob"),
     queryPeer: () => client.queryPeer("bob", longestName, new Array<string>(10).fill(longestName)),
     fetchEvents: () => client.fetchEvents("bob", {}),
-    fetchChanges: () => client.fetchChanges("bob", changesRequest.zero()),
+    readFeed: () => client.readFeed("bob", feedRequest.zero()),
+    lookUpEvents: () => client.lookUpEvents("bob", lookupRequest.zero()),
     fetchAppearances: () => client.fetchAppearances("bob", ["carol"]),
     exchangeZine: () => client.exchangeZine("bob", []),
     sendEvent: () => client.sendEvent("bob", event),

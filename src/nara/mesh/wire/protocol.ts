@@ -64,8 +64,9 @@ export const meshRequests = {
   "/clout": "GET",
   /** An extension that the reference does not have (appearances.ts). */
   "/appearances": "POST",
-  /** An extension that the reference does not have (sync/changes.ts). */
-  "/events/changes": "POST",
+  /** Two extensions that the reference does not have (sync/changes.ts). */
+  "/events/feed": "POST",
+  "/events/lookup": "POST",
   "/events/sync": "POST",
   "/gossip/zine": "POST",
   "/dm": "POST",

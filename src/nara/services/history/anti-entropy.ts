@@ -1,53 +1,50 @@
 /**
- * Anti-entropy between our naras: the slow, complete repair of what zines have missed
- * (docs/explanation/events.md). A nara polls the changes feeds of its peers round-robin. One peer is
- * not enough, because its personality ignores some events.
+ * Decides whose changes feeds a nara reads, and when (docs/explanation/events.md). One peer is not
+ * enough, because its personality ignores some events.
  *
- * Equal peers all follow each other. In a village, that would be too much traffic for the server, so
- * events pass through hubs: the first few bootstrap peers whose personalities complement each other.
- * A hub follows everybody. Any other nara follows the hubs, and those peers with which it shares an
- * interest that no hub has.
+ * - The **sources** are the few peers whose feeds must end before the history counts as fetched. They
+ *   are read until they have, however long that takes.
+ * - The **followed** peers are polled round-robin, which repairs what zines have missed. Equal peers all
+ *   follow each other. In a village, that would be too much traffic for the server, so events pass
+ *   through hubs: the first few residents whose interests complement each other. A hub follows
+ *   everybody. Any other nara follows the hubs, and those peers with which it shares an interest that no
+ *   hub has.
  */
 import { clamp } from "../../base/clamp.ts";
+import { backoffMs } from "../../base/retry.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { hasSentStatus } from "../../neighbours/neighbour.ts";
+import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
+import { type FeedFilter, type FeedPart, isInteraction } from "../../sync/changes.ts";
 import { interestsOf } from "../../trust/personality-filter.ts";
-import { createFeedReader, type FeedReader, type FeedReaderDeps } from "./feed-reader.ts";
+import type { Peers } from "./peers.ts";
+import {
+  createSubscription,
+  type PollOutcome,
+  type Subscription,
+  type SubscriptionDeps,
+} from "./subscription.ts";
 
 export interface AntiEntropy {
-  /** Starts polling periodically. */
+  /** Starts reading the sources, and polling periodically. */
   start(): void;
-  /**
-   * Polls the best few peers now. Resolves with whether the primary resident and the other residents
-   * among them have responded, or without residents, with whether any peer has.
-   */
-  pollNow(): Promise<boolean>;
-  /**
-   * Reads feeds, and resolves with whether it has reached all their ends. Only a resident's is read
-   * in several polls, so after false, another call continues.
-   *
-   * @param peers by default, the best few peers
-   */
-  readAll(peers?: readonly string[]): Promise<boolean>;
-  /**
-   * Polls the sources of the history, and resolves with whether nothing is left to fetch. In a village,
-   * these are the hubs, which must all respond. Among equal peers, some may have crashed.
-   */
-  catchUp(): Promise<boolean>;
-  /** Returns the few peers that together have the most events: in a village, the hubs. */
-  bestPeers(): readonly string[];
-  /** Returns whether a peer has said that it does not store all requested kinds. */
-  lacksKinds(peer: string): boolean;
-  /** Returns the names for which the best peers know another key than this nara. */
-  disputedNames(): readonly string[];
+  /** Reads the sources now, and again until their feeds have ended. Resolves after the first attempt. */
+  catchUp(): Promise<PollOutcome>;
+  /** Adds a part to those that this nara follows, and resolves when the sources have ended it. */
+  want(part: "own" | "latest" | "older"): Promise<void>;
+  /** Returns whether the sources have ended a part at least once. */
+  hasEnded(part: FeedPart): boolean;
+  /** Reads the sources once. */
+  read(parts: readonly FeedPart[]): Promise<PollOutcome>;
+  subscriptionTo(peer: string): Subscription;
+  sources(): readonly string[];
 }
 
-export interface AntiEntropyDeps extends FeedReaderDeps, Pick<PeerInterests, "findInterests"> {
-  /** Returns the reachable naras of this implementation, those with the best history first. */
-  peers(): readonly string[];
-  /** Lowers the longest time between two polls. */
-  readonly maxPeriodMs?: number;
+export interface AntiEntropyDeps extends Omit<SubscriptionDeps, "filter"> {
+  readonly peers: Peers;
+  /** Returns whether the nara is still fetching its first history. */
+  isRecovering(): boolean;
 }
 
 /** The time in which all peers are polled. An event may need two hops, and has 30 minutes. */
@@ -61,96 +58,158 @@ const periodsMs = {
   bootstrapPeer: { min: 3000, max: 240_000 },
   bootstrapped: { min: 30_000, max: 240_000 },
 };
-const peersPerCatchUp = 3;
+/** Service events are in no zine, so this is about their longest delay within a village. */
+const maxServicePeriodMs = 60_000;
+/** The number of sources outside a village, besides residents: any peers, and those that share a service. */
+const sourceCounts = { any: 4, sharers: 3 };
+const retryBackoff = { firstMs: 250, maxMs: 60_000 };
+/** What Home shows is read from all sources before any is asked for the rest. */
+const stages: readonly (readonly FeedPart[])[] = [["own", "latest"], ["older"]];
+/** A ledger with fewer events than this has only what the plaza has brought since the start. */
+const nearlyEmpty = 200;
 
 export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
-  const { nara, findInterests, maxPeriodMs = Number.POSITIVE_INFINITY } = deps;
-  const { me, trust } = nara;
-  /** The round-robin queue. A peer keeps its place and its cursor while it is unreachable. */
-  const readers = new Map<string, FeedReader>();
-  nara.keyring.onKeyForgotten((name) => readers.delete(name));
-  let turn = 0;
+  const { nara, peers } = deps;
+  const { me, trust, serviceKinds } = nara;
+  const isResident = (name: string): boolean => trust.tierOf(name) === "bootstrap";
+  const hasWindow = (): boolean => !trust.policy().fetchesWholeHistory && !isResident(me.name);
+  const sharesService = (name: string): boolean => peers.mayStore(name, serviceKinds.labels());
 
-  const followedPeers = (): readonly string[] =>
+  /** Also the round-robin queue. A peer keeps its place and its cursor while it is unreachable. */
+  const subscriptions = new Map<string, Subscription>();
+  nara.keyring.onKeyForgotten((name) => subscriptions.delete(name));
+  const filter = () => filterOf(nara, hasWindow(), deps.isRecovering());
+  const subscriptionTo = (peer: string): Subscription => {
+    const subscription = subscriptions.get(peer) ?? createSubscription({ ...deps, filter }, peer);
+    subscriptions.set(peer, subscription);
+    return subscription;
+  };
+
+  const followed = (): readonly string[] =>
     selectFollowed({
       me: me.name,
-      peers: deps.peers(),
+      peers: peers.withFeed(),
       bootstrapPeers: nara.mesh.bootstrapPeers().map(({ name }) => name),
-      findInterests,
+      findInterests: (name) => subscriptions.get(name)?.interests() ?? findInterests(nara, name),
     });
 
-  const bestPeers = (): readonly string[] => followedPeers().slice(0, peersPerCatchUp);
+  /** Of each group, one peer must respond. So all hubs must, whereas some equal peers may have crashed. */
+  const sourceGroups = (): readonly (readonly string[])[] => {
+    const primary = peers.primary();
+    if (primary !== undefined)
+      return [primary, ...followed().filter(isResident)].map((hub) => [hub]);
+    const all = peers.withFeed();
+    const others = all.filter((name) => !isResident(name)).slice(0, sourceCounts.any);
+    const sharers = all.filter(sharesService).slice(0, sourceCounts.sharers);
+    return [[...all.filter(isResident), ...others], sharers].filter((group) => group.length > 0);
+  };
+  const sources = (): readonly string[] => [...new Set(sourceGroups().flat())];
 
-  /** Puts a peer at the end of the queue. */
-  const enqueue = (peer: string): FeedReader => {
-    const reader = readers.get(peer) ?? createFeedReader(deps, peer);
-    readers.delete(peer);
-    readers.set(peer, reader);
-    return reader;
+  /** The parts of which this nara has next to no events. */
+  const empty = new Set<FeedPart>();
+  const ended = new Set<FeedPart>();
+  /** The parts that somebody is waiting for. */
+  const waiting = new Map<FeedPart, { promise: Promise<void>; resolve(): void }>();
+  const isWanted = (part: FeedPart): boolean =>
+    part !== "older" || waiting.has(part) || !hasWindow();
+
+  const read: AntiEntropy["read"] = async (parts) => {
+    const outcomes = new Map<string, PollOutcome>();
+    const initial = sources();
+    // One at a time, because the peers offer mostly the same events. A response may show that a
+    // further hub is redundant.
+    for (const peer of initial) {
+      if (!sources().includes(peer)) continue;
+      const bodies = parts.every((part) => empty.has(part));
+      const outcome = await subscriptionTo(peer).poll(parts, { bodies, isAwaited: true });
+      outcomes.set(peer, outcome);
+      if (outcome === "ended") for (const part of parts) empty.delete(part);
+    }
+    const hasResponded = (peer: string): boolean => (outcomes.get(peer) ?? "failed") !== "failed";
+    const groups = sourceGroups();
+    // Without a source, the history can only be that of Go naras.
+    if (groups.length === 0 && peers.goNaras().length === 0) return "failed";
+    if (!groups.every((group) => group.some(hasResponded))) return "failed";
+    return [...outcomes.values()].includes("behind") ? "behind" : "ended";
   };
 
-  const poll = (peer: string): Promise<boolean> => enqueue(peer).poll();
-  const isBootstrapPeer = (name: string): boolean => trust.tierOf(name) === "bootstrap";
+  const readStages = async (): Promise<PollOutcome> => {
+    let worst: PollOutcome = "ended";
+    for (const parts of stages.filter((stage) => stage.every(isWanted))) {
+      const outcome = await read(parts);
+      if (outcome === "failed") return outcome;
+      if (outcome === "behind") worst = outcome;
+      for (const part of worst === "ended" ? parts : []) {
+        ended.add(part);
+        waiting.get(part)?.resolve();
+      }
+    }
+    return worst;
+  };
+  let hasStarted = false;
+  let lastOutcome: PollOutcome = "failed";
+  const attempt = async (): Promise<boolean> => {
+    lastOutcome = await readStages();
+    return lastOutcome === "ended";
+  };
+  const retryDelayMs = (retries: number) => backoffMs(retryBackoff, retries, nara.random);
+  const reading = createBackgroundTask(nara, attempt, undefined, retryDelayMs);
+  const catchUp = async (): Promise<PollOutcome> => {
+    if (hasStarted) await reading.run();
+    return lastOutcome;
+  };
 
   const periodMsFor = (peerCount: number): number => {
-    const role = isBootstrapPeer(me.name) ? "bootstrapPeer" : "bootstrapped";
+    const role = isResident(me.name) ? "bootstrapPeer" : "bootstrapped";
     const { min, max } = periodsMs[trust.policy().reconstructsLives ? "equalPeer" : role];
-    return clamp(Math.floor(cycleMs / peerCount), min, Math.min(max, maxPeriodMs));
+    const maxMs = serviceKinds.labels().length > 0 ? maxServicePeriodMs : max;
+    return clamp(Math.floor(cycleMs / peerCount), min, maxMs);
   };
 
+  let turn = 0;
   const pollNext = async (): Promise<void> => {
-    const followed = new Set(followedPeers());
-    const periodMs = periodMsFor(followed.size);
+    const names = new Set(followed());
+    const periodMs = periodMsFor(names.size);
     nara.after(periodMs, pollNext);
-    for (const peer of followed) if (!readers.has(peer)) enqueue(peer);
-    const queue = [...readers.keys()].filter((peer) => followed.has(peer));
-    // Sybil identities can lengthen the cycle, so trusted peers then get every other turn.
-    const isReserved = followed.size * periodMs > cycleMs && turn++ % 2 === 0;
-    const next = queue.find((peer) => !isReserved || isTrustedTier(trust.tierOf(peer))) ?? queue[0];
-    if (next !== undefined) await poll(next);
+    for (const peer of names) subscriptionTo(peer);
+    const queue = [...subscriptions.keys()].filter((peer) => names.has(peer));
+    // Sybil identities can lengthen the cycle, so trusted peers and the few that share a service then
+    // get two turns of three.
+    const reservations = [(peer: string) => isTrustedTier(trust.tierOf(peer)), sharesService];
+    const isReserved = names.size * periodMs > cycleMs ? reservations[turn++ % 3] : undefined;
+    const next = (isReserved && queue.find(isReserved)) ?? queue[0];
+    if (next === undefined) return;
+    const subscription = subscriptionTo(next);
+    subscriptions.delete(next);
+    subscriptions.set(next, subscription);
+    await subscription.poll(stages.flat().filter(isWanted));
   };
 
   return {
-    bestPeers,
-    lacksKinds: (peer) => readers.get(peer)?.lacksKinds() ?? false,
-    disputedNames: () => bestPeers().flatMap((peer) => readers.get(peer)?.disputedNames() ?? []),
-    start: () => void nara.after(periodMsFor(followedPeers().length), pollNext),
-    async pollNow() {
-      const primary = findPrimaryResident(nara);
-      const peers = new Set(primary === undefined ? bestPeers() : [primary, ...bestPeers()]);
-      const silent: string[] = [];
-      // One at a time, because the peers offer mostly the same events.
-      for (const peer of peers) if (!(await poll(peer))) silent.push(peer);
-      return primary === undefined ? silent.length < peers.size : !silent.some(isBootstrapPeer);
+    start() {
+      hasStarted = true;
+      // A resident restores its ledger from disk, and its peers have little to add.
+      if (nara.ledger.count() < nearlyEmpty && !isResident(me.name))
+        for (const part of [...stages.flat(), "checkpoints"] as const) empty.add(part);
+      nara.after(periodMsFor(followed().length), pollNext);
     },
-    async catchUp() {
-      const isInVillage = findPrimaryResident(nara) !== undefined;
-      const peers = bestPeers().filter((peer) => !isInVillage || isBootstrapPeer(peer));
-      const polled: boolean[] = [];
-      for (const peer of peers) polled.push(await poll(peer));
-      // Go naras have no feed, so equal peers may lack a source.
-      if (peers.length === 0) return !isInVillage;
-      const hasResponse = isInVillage ? polled.every(Boolean) : polled.some(Boolean);
-      return hasResponse && !peers.some((peer) => readers.get(peer)?.isBehind());
+    catchUp,
+    want(part) {
+      const known = waiting.get(part);
+      if (known !== undefined) return known.promise;
+      let resolve = (): void => {};
+      const promise = new Promise<void>((settle) => (resolve = settle));
+      const isNew = !isWanted(part);
+      waiting.set(part, { promise, resolve });
+      if (ended.has(part)) resolve();
+      else if (isNew) void catchUp();
+      return promise;
     },
-    async readAll(peers = bestPeers()) {
-      for (const peer of peers) {
-        // Any other peer gets a single poll, because its feed may be endless.
-        do if (!(await poll(peer))) return false;
-        while (readers.get(peer)?.isBehind() && isBootstrapPeer(peer));
-      }
-      return peers.length > 0 && !peers.some((peer) => readers.get(peer)?.isBehind());
-    },
+    hasEnded: (part) => ended.has(part),
+    read,
+    subscriptionTo,
+    sources,
   };
-}
-
-/**
- * Returns the first resident, which confirms new service events and supplies the history. Writers and
- * readers thus meet at one ledger, whatever each believes about who is online. Returns undefined
- * among equal peers, and for a resident.
- */
-export function findPrimaryResident({ me, mesh, trust }: ServiceContext): string | undefined {
-  return trust.tierOf(me.name) === "bootstrap" ? undefined : mesh.bootstrapPeers()[0]?.name;
 }
 
 interface PeerInterests {
@@ -158,7 +217,6 @@ interface PeerInterests {
   readonly peers: readonly string[];
   /** In the server's order, which is the same for all naras. */
   readonly bootstrapPeers: readonly string[];
-  /** Returns labels for the classes of events that a nara stores, or undefined until they are known. */
   findInterests(name: string): readonly string[] | undefined;
 }
 
@@ -176,14 +234,31 @@ function selectFollowed({ me, peers, bootstrapPeers, findInterests }: PeerIntere
   return [...new Set([...hubs, ...peers.filter(mayHaveUncovered)])];
 }
 
-/** Returns the classes of built-in events that a nara stores, or undefined until its Status is known. */
-export function findBuiltInInterests(
-  nara: ServiceContext,
-  name: string,
-): readonly string[] | undefined {
-  if (name === nara.me.name) return interestsOf(nara.identity.personality);
+/** Returns the classes of interactions and the labels of service events that this nara stores. */
+export const ownInterestsOf = ({ identity, serviceKinds }: ServiceContext): readonly string[] => [
+  ...interestsOf(identity.personality),
+  ...serviceKinds.labels(),
+];
+
+/** Returns the interests of any nara, or undefined until its Status is known. */
+function findInterests(nara: ServiceContext, name: string): readonly string[] | undefined {
+  if (name === nara.me.name) return ownInterestsOf(nara);
   const neighbour = nara.neighbourStore.get(name);
-  return neighbour && hasSentStatus(neighbour)
-    ? interestsOf(neighbour.status.personality)
-    : undefined;
+  if (neighbour === undefined || !hasSentStatus(neighbour)) return undefined;
+  const { personality, extensions = nara.serviceKinds.labels() } = neighbour.status;
+  return [...interestsOf(personality), ...extensions];
+}
+
+function filterOf(nara: ServiceContext, window: boolean, transient: boolean): FeedFilter {
+  const { identity, ledger, trust, serviceKinds } = nara;
+  // A full ledger would evict an even older interaction at once.
+  const [oldest] = ledger.count() < ledger.capacity ? [] : ledger.since(0n, 1, isInteraction);
+  return {
+    personality: identity.personality,
+    reports: trust.policy().signsReports,
+    window,
+    transient,
+    since_time: oldest?.tsNs ?? 0n,
+    service_kinds: serviceKinds.labels(),
+  };
 }

@@ -7,7 +7,6 @@
  * fetched only once, from one bootstrap peer. All other requests cover only recently seen naras.
  */
 
-import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
@@ -63,11 +62,9 @@ export function createBootstrapClient(nara: ServiceContext) {
     mesh.peers.setProven(name, hint.meshIp);
   };
 
-  const pinAll = (): void => {
-    for (const peer of others()) {
-      directory.pin(peer.name, undefined, peer.publicKey, "server");
-      detach(resolveAddress(peer), nara.log);
-    }
+  const pinAll = async (): Promise<void> => {
+    for (const peer of others()) directory.pin(peer.name, undefined, peer.publicKey, "server");
+    await Promise.all(others().map(resolveAddress));
   };
 
   /** The names in the latest responses, or undefined before the first response. */

@@ -8,9 +8,9 @@
 import { err, ok, type Result } from "../../base/result.ts";
 import { retry } from "../../base/retry.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { type AntiEntropy, findPrimaryResident } from "./anti-entropy.ts";
+import type { AntiEntropy } from "./anti-entropy.ts";
 import { pinOwners } from "./name-owners.ts";
-import type { ServiceEventSync } from "./service-events.ts";
+import type { Peers } from "./peers.ts";
 
 /** Why a history that has arrived is not complete. */
 export type IncompleteReason =
@@ -19,10 +19,8 @@ export type IncompleteReason =
 
 interface CompletenessDeps {
   readonly nara: ServiceContext;
-  readonly antiEntropy: AntiEntropy;
-  readonly serviceEvents: ServiceEventSync;
-  /** Resolves with whether the interactions from before a page's window have arrived. */
-  fetchAllClout(): Promise<boolean>;
+  readonly peers: Peers;
+  readonly feeds: AntiEntropy;
   /** Returns the names whose keys the server has yet to check. */
   uncheckedNames(): readonly string[];
 }
@@ -31,7 +29,7 @@ const backoff = { firstMs: 250, maxMs: 10_000 };
 
 /** Reads the feeds to their ends, however long that takes. Resolves with undefined if it is aborted. */
 export async function completeHistory(
-  { nara, antiEntropy, serviceEvents, fetchAllClout, uncheckedNames }: CompletenessDeps,
+  { nara, peers, feeds, uncheckedNames }: CompletenessDeps,
   signal?: AbortSignal,
 ): Promise<Result<void, IncompleteReason> | undefined> {
   const until = (attempt: () => Promise<boolean>) =>
@@ -42,16 +40,13 @@ export async function completeHistory(
 
   /** In a village, the residents' keys are the server's, so nothing is in dispute. */
   const listDisputed = (): readonly string[] =>
-    findPrimaryResident(nara) !== undefined
-      ? []
-      : [...new Set([...serviceEvents.disputedNames(), ...antiEntropy.disputedNames()])].filter(
-          (name) => name !== nara.me.name,
-        );
+    (peers.primary() === undefined ? feeds.sources() : [])
+      .flatMap((peer) => feeds.subscriptionTo(peer).disputedNames())
+      .filter((name) => name !== nara.me.name);
 
   let undecided: readonly string[] = [];
   const readFeeds = async (): Promise<boolean> => {
-    const areRead = await Promise.all([serviceEvents.catchUp(), antiEntropy.catchUp()]);
-    if (!areRead.every(Boolean) || !(await fetchAllClout())) return false;
+    if ((await feeds.catchUp()) !== "ended") return false;
     const keys = new Map(listDisputed().map((name) => [name, nara.keyring.keyOf(name)]));
     const unknown = await pinOwners(nara, [...keys.keys()]);
     undecided = unknown ?? [];
@@ -63,6 +58,9 @@ export async function completeHistory(
 
   if (signal?.aborted || !(await until(areNamesChecked)) || !(await until(readFeeds)))
     return undefined;
-  if (serviceEvents.hasUnknownKind()) return err({ code: "unknown-kind" });
+  const primary = peers.primary();
+  const stored = primary === undefined ? undefined : feeds.subscriptionTo(primary).interests();
+  if (stored !== undefined && nara.serviceKinds.labels().some((label) => !stored.includes(label)))
+    return err({ code: "unknown-kind" });
   return undecided.length > 0 ? err({ code: "key-conflict", names: undecided }) : ok(undefined);
 }

@@ -1,34 +1,28 @@
 /**
  * Schedules all fetching of past events. A nara starts with an empty ledger, and recovers its
- * history from its neighbours (docs/reference/protocol/presence-and-life.md §3). This module
- * decides when to fetch, fetcher.ts selects the peers and retries, pull-jobs.ts defines the jobs, and
- * pull.ts sends the requests. docs/explanation/events.md (Delivery) lists what is fetched when.
- *
- * Bootstrap peers are residents of this nara's server, which it trusts by configuration. Go naras
- * run the reference implementation.
+ * history from its neighbours (docs/reference/protocol/presence-and-life.md §3): from our naras through
+ * their changes feeds (anti-entropy.ts), and from Go naras with the specification's sync modes
+ * (go-history.ts). docs/explanation/events.md (Delivery) lists what is fetched when.
  */
 
 import { zineSpanNs } from "../../base/limits.ts";
 import { detach } from "../../base/listeners.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { shuffled } from "../../base/random.ts";
-import { backoffMs, retry } from "../../base/retry.ts";
-import type { SyncEvent } from "../../events/sync-event.ts";
+import { backoffMs, retry, waitAtMost } from "../../base/retry.ts";
 import { builtInService } from "../../runtime/service.ts";
-import type { IngestionResult } from "../../trust/list-ingestion.ts";
 import { presenceService } from "../presence/presence.ts";
-import { createAntiEntropy, findBuiltInInterests } from "./anti-entropy.ts";
+import { createAntiEntropy, ownInterestsOf } from "./anti-entropy.ts";
 import { createRecovery } from "./boot-recovery.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";
-import { createCloutFetcher } from "./clout-fetcher.ts";
 import { completeHistory } from "./completeness.ts";
-import { builtInFilterOf } from "./feed-reader.ts";
-import { createFetcher, feedBackoff, syncedSpanNs } from "./fetcher.ts";
+import { createGoHistory } from "./go-history.ts";
+import { fetchGreetings } from "./missing-keys.ts";
 import { checkNewNames } from "./name-owners.ts";
+import { createOwnInteractions } from "./own-interactions.ts";
 import { startFetchingSummaries } from "./peer-summaries.ts";
+import { createPeers } from "./peers.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
-import { jobs } from "./pull-jobs.ts";
-import { createServiceEventSync } from "./service-events.ts";
+import { createServiceEventDelivery } from "./service-events.ts";
 
 const minuteMs = 60_000;
 /**
@@ -41,113 +35,50 @@ const bootstrapQueryBackoff = { firstMs: 30_000, maxMs: 10 * minuteMs };
  * from its hey_there.
  */
 const firstBootstrapQueryMs = 8_000;
+/** Polls after a connection loss until a neighbour is reachable again. */
+const reconnectBackoff = { firstMs: 500, maxMs: 15_000 };
 /** The background sync runs every 25 to 35 minutes (§3). */
 const background = { minDelayMs: 25 * minuteMs, spreadMs: 10 * minuteMs };
-/** How many neighbours are asked for missed teases, each of which reaches only a few naras. */
-const peersForOwnTeases = 5;
+/** How many neighbours are asked whether a silent one has said chau. */
+const peersForChau = 3;
+/** A user waits for the history until none of it has arrived for this long. */
+const stallTimeoutMs = 10_000;
 
 export const historyService = builtInService({
   name: "history",
   needs: { presence: presenceService },
   setup(nara, { presence }) {
-    const { me, mesh, random, settings } = nara;
+    const { mesh, random } = nara;
     const plaza = createPlazaExchange(nara);
     const bootstrapClient = createBootstrapClient(nara);
-    const fetcher = createFetcher(nara, presence);
-    const { run, fetch, reachableNames, rankPeers, isGoNara, needsWholeHistory } = fetcher;
+    const peers = createPeers(nara, presence);
+    const recovery = createRecovery(nara, presence);
 
+    let hasStopped = false;
+    const isStopped = (): boolean => hasStopped;
     let unchecked: ReadonlySet<string> = new Set();
     /** Returns false while the relay has yet to confirm which key owns the name. */
     const isChecked = (name: string): boolean => !unchecked.has(name);
 
-    const feedDeps = {
-      nara,
-      run,
-      isChecked,
-      peers: () => (fetcher.isStopped() ? [] : rankPeers().filter((name) => !isGoNara(name))),
-      onIngested(result: IngestionResult, peer: string): void {
-        if (!recovery.isDone()) recovery.countIngested(result, peer);
-      },
-    };
-    const antiEntropy = createAntiEntropy({
-      ...feedDeps,
-      filter: () => builtInFilterOf(nara),
-      findInterests: (name) => findBuiltInInterests(nara, name),
-    });
-    const serviceEvents = createServiceEventSync(feedDeps);
-    const recovery = createRecovery({
-      nara,
-      presence,
-      fetcher,
-      plaza,
-      antiEntropy,
-      serviceEvents,
-      fetchAcquaintances: bootstrapClient.fetchAcquaintances,
-    });
-    const wholeFeed = createAntiEntropy({
-      ...feedDeps,
-      peers: () => feedDeps.peers().filter((name) => nara.trust.tierOf(name) === "bootstrap"),
-      filter: () => ({ ...builtInFilterOf(nara), kinds: ["social"], window: false }),
-      findInterests: (name) => findBuiltInInterests(nara, name),
-    });
-    const clout = createCloutFetcher({
-      nara,
-      fetcher,
-      plaza,
-      antiEntropy,
-      wholeFeed,
-      loaded: recovery.loaded,
-    });
-
-    /** The catch-up in progress. A later catch-up cancels it, and covers its time range too. */
-    let activeCatchUp: { readonly sinceNs: bigint } | undefined;
+    const feeds = createAntiEntropy({ ...recovery, nara, peers, isChecked, isStopped });
+    const go = createGoHistory(nara, peers, { ...recovery, isStopped });
+    const own = createOwnInteractions({ nara, peers, feeds, go, plaza });
+    const serviceEvents = createServiceEventDelivery(nara, peers, isChecked);
 
     /** Fetches the events that this nara has missed since `missedFromNs` (Unix nanoseconds). */
     const catchUp = async (missedFromNs: bigint): Promise<void> => {
-      // Start a little earlier, because events from just before the interruption may not have
-      // arrived in a zine yet.
-      const fromNs = missedFromNs - zineSpanNs;
-      const sinceNs =
-        activeCatchUp !== undefined && activeCatchUp.sinceNs < fromNs
-          ? activeCatchUp.sinceNs
-          : fromNs;
-      const thisCatchUp = { sinceNs };
-      activeCatchUp = thisCatchUp;
-      await fetcher.untilReachable();
-      fetcher.startFetchingGoReports();
-      const hooks = { isEnough: () => activeCatchUp !== thisCatchUp };
-      // Go naras have no changes feed.
-      const goNaras = needsWholeHistory() ? rankPeers().filter(isGoNara) : [];
-      await Promise.all([
-        // The user sees even those teases of this nara that its personality or its window omits.
-        fetch(
-          jobs.interactions([me.name], sinceNs),
-          { ...hooks, select: fetcher.withKeys },
-          rankPeers().slice(0, peersForOwnTeases),
-        ),
-        fetch(jobs.interactions([], sinceNs), hooks, goNaras),
-        fetch(jobs.missed(fetcher.sizes(), sinceNs), hooks, goNaras),
-        recovery.isDone() && retry(antiEntropy.pollNow, { ...feedBackoff, clock: nara }),
-        recovery.isDone() && retry(serviceEvents.readAll, { ...feedBackoff, clock: nara }),
-      ]);
-      if (activeCatchUp === thisCatchUp) activeCatchUp = undefined;
+      // Events from just before the interruption may not have arrived in a zine yet.
+      const sinceNs = missedFromNs - zineSpanNs;
+      await retry(async () => peers.ranked().length > 0, { ...reconnectBackoff, clock: nara });
+      await Promise.all([feeds.catchUp(), go.catchUp(sinceNs), own.fetchOwnNews(sinceNs)]);
     };
 
-    /**
-     * Fetches recent events from one or two Go naras, which have no changes feed. Skips those in the
-     * memory mode "short", whose ledgers are small.
-     */
-    const syncInBackground = async (): Promise<void> => {
-      if (!settings.memory.backgroundSync || !needsWholeHistory()) return;
-      const withLongMemory = reachableNames().filter(
-        (name) => isGoNara(name) && presence.neighbour(name)?.status.memoryMode !== "short",
-      );
-      const peers = shuffled(withLongMemory, random).slice(0, random.fraction() < 0.5 ? 1 : 2);
-      const sinceNs = nara.clock.nowNs() - syncedSpanNs;
-      const select = (events: readonly SyncEvent[]) =>
-        events.filter((event) => isWorthSyncing(event, sinceNs));
-      await run(jobs.recent(), peers, { select });
-      await run(jobs.observations(sinceNs), peers, { select });
+    const fetchChau = async (name: string): Promise<void> => {
+      for (const peer of peers.ranked().slice(0, peersForChau)) {
+        if (nara.lives.lifeOf(name).online === "OFFLINE") return;
+        if (peers.goNaras().includes(peer)) await go.fetchGreetings([name], peer);
+        else await fetchGreetings(nara, [name], peer);
+      }
     };
 
     /** Undefined until this nara has started. */
@@ -161,67 +92,85 @@ export const historyService = builtInService({
       });
     };
 
+    let markResidentFound = (): void => {};
+    const residentFound = new Promise<void>((resolve) => (markResidentFound = resolve));
+    const findResidents = async (): Promise<void> => {
+      await bootstrapClient.pinAll();
+      if (peers.ranked().includes(peers.primary() ?? "")) markResidentFound();
+    };
     // When the connection to the server closes or opens, the bootstrap peers may have restarted.
     const unsubscribe = mesh.onChange(() => {
-      bootstrapClient.pinAll();
+      detach(findResidents(), nara.log);
       if (cancelBootstrapQuery !== undefined) scheduleBootstrapQuery(firstBootstrapQueryMs);
     });
-    bootstrapClient.pinAll();
+    detach(findResidents(), nara.log);
 
     presence.onMissedMessages((sinceNs) => {
       scheduleBootstrapQuery(0);
       detach(catchUp(sinceNs), nara.log);
     });
-    presence.onUnresponsive((name) => {
-      const isEnough = (): boolean => nara.lives.lifeOf(name).online === "OFFLINE";
-      detach(run(jobs.greetings([name]), rankPeers(), { isEnough }), nara.log);
-    });
+    presence.onUnresponsive((name) => detach(fetchChau(name), nara.log));
 
     return {
-      rankPeers,
+      rankPeers: peers.ranked,
       isChecked,
+      ownInterests: () => ownInterestsOf(nara),
       /**
        * Resolves when peers have supplied the history, apart from checkpoints. A pending hey_there is
-       * sent at once, because the fetching follows it.
+       * sent at once, because the fetching follows it. An abort ends only the waiting.
        */
       async waitUntilComplete(signal?: AbortSignal) {
         nara.heyThereNeeded.notify();
+        void feeds.want("older");
         await recovery.loaded;
         const uncheckedNames = () => [...unchecked];
-        return completeHistory(
-          { ...clout, nara, antiEntropy, serviceEvents, uncheckedNames },
-          signal,
-        );
+        return completeHistory({ nara, peers, feeds, uncheckedNames }, signal);
       },
+      /**
+       * Fetches the interactions from before a page's window, and resolves with whether they have
+       * arrived. After false, the fetching goes on. Call it only to compare naras, because an old
+       * village has thousands.
+       */
+      async fetchAllClout(): Promise<boolean> {
+        const ended = feeds.want("older");
+        // Until the relay has answered, a nara does not know whether it lives in a village.
+        const mayHaveHubs = (): boolean =>
+          peers.primary() !== undefined || (mesh.relayStatus && !mesh.relayStatus()) === true;
+        for (let count = -1; mayHaveHubs() && !feeds.hasEnded("older"); ) {
+          if (count === recovery.countFetched()) return false;
+          count = recovery.countFetched();
+          await waitAtMost(nara, stallTimeoutMs, ended);
+        }
+        // Among equal peers, no history is ever known to be whole.
+        if (peers.withFeed().length > 0) await waitAtMost(nara, stallTimeoutMs, ended);
+        return true;
+      },
+      ...own,
       deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,
-      ...clout,
       /** Returns the progress while the initial history is being fetched, and otherwise null. */
       recoveryProgress: () => recovery.viewIn("fetching"),
       /** Returns the result once the initial history has been fetched, and null before that. */
       lastRecovery: () => recovery.viewIn("recovered"),
       onProgress: recovery.onProgress,
       start() {
-        startFetchingSummaries(nara, rankPeers);
+        const { fetchAcquaintances } = bootstrapClient;
+        startFetchingSummaries(nara, peers.ranked);
         unchecked = checkNewNames(nara);
         scheduleBootstrapQuery(firstBootstrapQueryMs);
-        detach(recovery.run(), nara.log);
+        detach(
+          recovery.run({ peers, feeds, go, plaza, residentFound, fetchAcquaintances }),
+          nara.log,
+        );
         nara.every(
           () => background.minDelayMs + Math.floor(background.spreadMs * random.fraction()),
-          () => syncInBackground(),
+          go.syncInBackground,
         );
       },
       stop() {
-        fetcher.stop();
+        hasStopped = true;
         unsubscribe();
       },
     };
   },
 });
-
-/**
- * Returns whether the background sync stores an event: any ping, or an observation or social event
- * since `sinceNs` (events-and-ledger.md §4).
- */
-const isWorthSyncing = ({ kind, tsNs }: SyncEvent, sinceNs: bigint): boolean =>
-  kind === "ping" || ((kind === "observation" || kind === "social") && tsNs >= sinceNs);

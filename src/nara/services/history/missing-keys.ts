@@ -1,46 +1,48 @@
-/** Fetches the keys that are needed to verify the events of naras that have left. */
+/** Finds the keys that are needed to verify the events of naras that have left. */
 
 import { carriedKeyOf, mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { Keyring } from "../../trust/keyring.ts";
-import { type RunJob, respondingPeers } from "./pull.ts";
-import { jobs } from "./pull-jobs.ts";
+import { unpackEvents } from "../../sync/packed-events.ts";
 
-/** The maximum number of keys that are fetched in one request. */
-export const maxMissingKeys = 100;
+/** The most naras whose greetings are fetched in one request. */
+export const maxMissingKeys = 500;
 
-/** Pins again the evicted keys of naras that the events mention, if the ledger still knows them. */
-export function restoreKeys(
-  { directory, ledger }: Pick<ServiceContext, "directory" | "ledger">,
-  events: readonly SyncEvent[],
-): void {
-  for (const name of new Set(events.flatMap(mentionsOf))) {
-    const publicKey = directory.keyOf(name) === undefined ? ledger.authorKeyOf(name) : undefined;
-    if (publicKey !== undefined) directory.pin(name, undefined, publicKey, "event");
-  }
-}
-
-/** Returns the naras that the events mention, and whose keys are neither known nor included. */
+/**
+ * Returns the naras that the events mention, and whose keys are neither known nor included. Evicted
+ * keys that the ledger still knows are pinned again.
+ */
 export function findMissingKeys(
-  keyring: Pick<Keyring, "keyOf">,
+  { directory, ledger }: Pick<ServiceContext, "directory" | "ledger">,
   events: readonly SyncEvent[],
 ): readonly string[] {
   const included = new Set(events.filter(carriedKeyOf).map(({ emitter }) => emitter));
-  return [...new Set(events.flatMap(mentionsOf))]
-    .filter((name) => keyring.keyOf(name) === undefined && !included.has(name))
-    .filter(isValidPeerName)
-    .slice(0, maxMissingKeys);
+  const isKnown = (name: string): boolean => directory.keyOf(name) !== undefined;
+  const unknown = [...new Set(events.flatMap(mentionsOf))].filter((name) => !isKnown(name));
+  for (const name of unknown) {
+    const publicKey = ledger.authorKeyOf(name);
+    if (publicKey !== undefined) directory.pin(name, undefined, publicKey, "event");
+  }
+  return unknown.filter((name) => !isKnown(name) && !included.has(name) && isValidPeerName(name));
 }
 
-/** Fetches the greetings of the given naras from a peer. Returns false if the request failed. */
-export async function fetchKeys(
-  run: RunJob,
+/** Selects the hey_theres and chaus of these naras, which carry their authors' keys and addresses. */
+export const greetingsOf = (names: readonly string[], events: readonly SyncEvent[]) =>
+  events.filter(
+    ({ kind, emitter }) => (kind === "hey-there" || kind === "chau") && names.includes(emitter),
+  );
+
+/** Fetches greetings from one of our naras. Returns false if the request failed. */
+export async function fetchGreetings(
+  { mesh, ingestion }: Pick<ServiceContext, "mesh" | "ingestion">,
   names: readonly string[],
   peer: string,
 ): Promise<boolean> {
   if (names.length === 0) return true;
-  const select = (events: readonly SyncEvent[]) =>
-    events.filter(({ emitter }) => names.includes(emitter));
-  return respondingPeers(await run(jobs.greetings(names), [peer], { select })).length > 0;
+  const keys = names.slice(0, maxMissingKeys);
+  const found = await mesh.client.lookUpEvents(peer, { greetings: true, keys });
+  if (!found.ok) return false;
+  const greetings = greetingsOf(keys, unpackEvents(found.value.events));
+  await ingestion.ingest(greetings, { path: "sync", from: peer });
+  return true;
 }

@@ -5,8 +5,8 @@ import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
 import type { PeerRequestError, SyncOptions } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { SyncResponse } from "../../sync/sync-response.ts";
+import { bootSizesOf } from "./go-history.ts";
 import { type PullBudget, type PullHooks, type PullQuery, pull } from "./pull.ts";
-import { bootSizesOf, jobs } from "./pull-jobs.ts";
 
 type FetchResult = Result<SyncResponse, PeerRequestError>;
 
@@ -132,8 +132,7 @@ test("hooks can filter the events and end the pull early", async () => {
 });
 
 test("the number of samples depends on the memory mode and on the capacity of the ledger", () => {
-  const samplesOf = (...given: Parameters<typeof bootSizesOf>) =>
-    jobs.samples(bootSizesOf(...given)).budget.responses;
+  const samplesOf = (...given: Parameters<typeof bootSizesOf>) => bootSizesOf(...given).samples;
   expect(samplesOf("short", 20_000)).toBe(5);
   expect(samplesOf("hog", 320_000)).toBe(16);
   expect(samplesOf("custom", 12_000)).toBe(2);

@@ -1,6 +1,6 @@
 /**
- * Fetches events from peers over the mesh (docs/reference/protocol/events-and-ledger.md §6). All
- * such fetching goes through `pull`, which runs a job: a query and a budget (pull-jobs.ts).
+ * Fetches events with the specification's sync modes (docs/reference/protocol/events-and-ledger.md
+ * §6), which is the only way with Go naras. `pull` runs a job: a query and a budget (go-history.ts).
  *
  * The first peers in a list are queried round-robin, until they have sent everything or the budget
  * is exhausted. A peer that fails is replaced by a spare, and is not queried again.
@@ -27,18 +27,16 @@ export interface PullJob {
   readonly budget: PullBudget;
 }
 
-export interface PullQuery extends Pick<SyncOptions, "kinds" | "subjects" | "sinceNs" | "ids"> {
+export interface PullQuery extends Pick<SyncOptions, "kinds" | "subjects" | "sinceNs"> {
   /**
    * | mode | the response contains | the peer is queried again |
    * |---|---|---|
    * | latest | the latest matching events since `sinceNs` | never |
    * | recent | the latest matching events, regardless of `sinceNs` | never |
-   * | ids | the events with the given `ids` | never |
-   * | greetings | the latest hey_there and chau of each subject, or from a Go nara as `latest` | never |
    * | page | one page of all matching events, oldest first | while it has more pages |
    * | sample | a random sample that favours important events | while its samples are full and mostly new |
    */
-  readonly mode: "latest" | "recent" | "ids" | "greetings" | "page" | "sample";
+  readonly mode: "latest" | "recent" | "page" | "sample";
   /** The number of events per response. */
   readonly size: number;
 }
@@ -76,13 +74,6 @@ export type PeerOutcome = "complete" | "partial" | "silent" | "failed";
 
 /** The outcome for each queried peer, in the order of the peer list. */
 export type PullResult = ReadonlyMap<string, PeerOutcome>;
-
-/** `pull` for one nara: runs a job once, without retries. */
-export type RunJob = (
-  job: PullJob,
-  peers: readonly string[],
-  hooks?: PullHooks,
-) => Promise<PullResult>;
 
 export const peersWith = (pulled: PullResult, ...outcomes: readonly PeerOutcome[]): string[] =>
   [...pulled].filter(([, outcome]) => outcomes.includes(outcome)).map(([peer]) => peer);
@@ -135,9 +126,8 @@ export async function pull(
     const maxEvents = query.size + (query.mode === "page" ? maxSyncEvents : 0);
     if (ids.length > maxEvents) return { outcome: "failed" };
     for (const [reason, count] of drops) nara.drops.count(reason, count);
-    // Only a changes feed offers service events, and its reader checks their authors.
-    const requested =
-      query.mode === "ids" ? events : events.filter(({ kind }) => kind !== "service");
+    // Only a changes feed offers service events, and its subscriber checks their authors.
+    const requested = events.filter(({ kind }) => kind !== "service");
     const chosen = (await hooks.select?.(requested, peer)) ?? requested;
     const result = await ingestMutex(() =>
       nara.ingestion.ingest(chosen, { path: "sync", from: peer }),
@@ -172,9 +162,6 @@ function toSyncOptions(query: PullQuery, cursorNs: bigint): SyncOptions {
   switch (mode) {
     case "latest":
       return { kinds, subjects, sinceNs, maxEvents: size };
-    case "ids":
-    case "greetings":
-      return { kinds, subjects, mode, ids: query.ids, maxEvents: size };
     case "recent":
       return { kinds, subjects, mode, limit: size };
     case "page":

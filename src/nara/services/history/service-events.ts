@@ -3,10 +3,9 @@
  * zine, or in the specification's sync modes. Any other peer counts as interested until its Status lists
  * the kinds that it stores.
  *
- * - The author sends a new event to the primary resident, or among equal peers to a few interested
- *   ones, until it is confirmed. After the resident, a few other interested peers get it once.
- * - Anti-entropy reaches all others. It runs separately from that of the built-in kinds, because few
- *   peers may share a kind, and because a page needs all of these events and not only a window.
+ * The author sends a new event to the primary resident, or among equal peers to a few interested
+ * ones, until it is confirmed. After the resident, a few other interested peers get it once. The
+ * changes feed reaches all others.
  */
 import pLimit from "p-limit";
 import { BoundedMap } from "../../base/bounded-map.ts";
@@ -19,26 +18,10 @@ import type { SyncEventOf } from "../../events/sync-event.ts";
 import { unknownKindStatus } from "../../mesh/wire/http.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import { serviceEventsPerMinute } from "../../runtime/emitter.ts";
-import { changesRequest } from "../../sync/changes.ts";
-import {
-  type AntiEntropy,
-  type AntiEntropyDeps,
-  createAntiEntropy,
-  findPrimaryResident,
-} from "./anti-entropy.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import type { Peers } from "./peers.ts";
 
-export interface ServiceEventSync extends Pick<AntiEntropy, "catchUp" | "disputedNames"> {
-  /** Starts polling periodically. */
-  start(): void;
-  /**
-   * Fetches what is new, and resolves with whether all of it has arrived.
-   *
-   * @param peersKnown resolves when the peers that share a kind have introduced themselves. Only an
-   *   equal peer waits for that
-   */
-  readAll(peersKnown?: Promise<void>): Promise<boolean>;
-  /** Returns whether the residents have said that they do not store one of this nara's kinds. */
-  hasUnknownKind(): boolean;
+export interface ServiceEventDelivery {
   /** Resolves when the delivery of a recent event of this nara has ended, which may be never. */
   deliveryOf(id: string): Promise<DeliveryResult>;
   /** Resolves when the deliveries of all new events have ended. */
@@ -59,50 +42,26 @@ type OwnEvent = SyncEventOf<"service">;
 const maxReceivers = 16;
 /** A nara that has just started is not known to its peers yet, so the first retry is quick. */
 const retryDelayMs = (retries: number) => backoffMs({ firstMs: 250, maxMs: 4000 }, retries);
-/** The longest time between two polls, and thus about the longest delay within a village. */
-const maxPeriodMs = 60_000;
 /** The number of this nara's latest events whose delivery is remembered. */
 const maxDeliveries = 1000;
 /** The number of authors whose rate is tracked. */
 const maxAuthors = 5000;
 
-export function createServiceEventSync(
-  deps: Pick<AntiEntropyDeps, "nara" | "run" | "peers" | "isChecked" | "onIngested">,
-): ServiceEventSync {
-  const { nara } = deps;
-  const { me, ingestion, serviceKinds } = nara;
+/** @param isChecked returns false while the server has yet to say which key owns the name */
+export function createServiceEventDelivery(
+  nara: ServiceContext,
+  peers: Peers,
+  isChecked: (name: string) => boolean,
+): ServiceEventDelivery {
+  const { me, ingestion } = nara;
   const { client } = nara.mesh;
   const deliveries = new BoundedMap<string, Promise<DeliveryResult>>(maxDeliveries);
 
-  /** Returns undefined until the nara's Status is known. */
-  const findLabels = (name: string): readonly string[] | undefined =>
-    name === me.name ? serviceKinds.labels() : nara.neighbourStore.get(name)?.status.extensions;
-
-  const peersFor = (labels: readonly string[]): readonly string[] =>
-    labels.length === 0
-      ? []
-      : deps.peers().filter((name) => findLabels(name)?.some((it) => labels.includes(it)) ?? true);
-  const peers = () => peersFor(serviceKinds.labels());
-
-  const antiEntropy = createAntiEntropy({
-    ...deps,
-    peers,
-    findInterests: findLabels,
-    filter: () => ({ ...changesRequest.zero(), service_kinds: serviceKinds.labels() }),
-    maxPeriodMs,
-  });
-
-  const readAll: ServiceEventSync["readAll"] = async (peersKnown) => {
-    if (serviceKinds.labels().length === 0) return true;
-    const primary = findPrimaryResident(nara);
-    if (primary !== undefined) return antiEntropy.readAll([primary]);
-    // The peers that are known already supply their events in the meantime.
-    if (peersKnown !== undefined) await Promise.all([antiEntropy.pollNow(), peersKnown]);
-    return peers().length === 0 || antiEntropy.readAll();
-  };
-
   const receiversOf = ({ payload }: OwnEvent): readonly string[] =>
-    peersFor([labelOf(payload)]).slice(0, maxReceivers);
+    peers
+      .withFeed()
+      .filter((name) => peers.mayStore(name, [labelOf(payload)]))
+      .slice(0, maxReceivers);
 
   /** Resolves as soon as one peer has stored the event, and with undefined if none has. */
   const sendToPeers = (event: OwnEvent): Promise<DeliveryResult | undefined> =>
@@ -133,7 +92,7 @@ export function createServiceEventSync(
   /** Resolves with undefined if a retry may succeed. */
   const deliver = async (event: OwnEvent): Promise<DeliveryResult | undefined> => {
     if (!nara.ledger.has(event.id)) return err("forgotten");
-    const primary = findPrimaryResident(nara);
+    const primary = peers.primary();
     return primary === undefined ? sendToPeers(event) : sendToResident(primary, event);
   };
 
@@ -182,22 +141,11 @@ export function createServiceEventSync(
     if (path !== "direct") return "wrong_topic";
     // Whoever confirms an event may store it for longer than the server reserves its author's name, and
     // pages take a resident's keys for the server's. The author retries until the server has answered.
-    if (findPrimaryResident(nara) === undefined && !deps.isChecked(emitter))
-      return "unknown_sender";
+    if (peers.primary() === undefined && !isChecked(emitter)) return "unknown_sender";
     return isWithinRate(emitter, 2 * serviceEventsPerMinute) ? undefined : "rate_limited";
   });
 
   return {
-    start() {
-      if (serviceKinds.labels().length > 0) antiEntropy.start();
-    },
-    readAll,
-    catchUp: () => (findPrimaryResident(nara) === undefined ? antiEntropy.catchUp() : readAll()),
-    disputedNames: antiEntropy.disputedNames,
-    hasUnknownKind() {
-      const primary = findPrimaryResident(nara);
-      return primary !== undefined && antiEntropy.lacksKinds(primary);
-    },
     deliveryOf: async (id) => deliveries.get(id) ?? err("forgotten"),
     flush: () => Promise.all(deliveries.values()),
   };

@@ -13,9 +13,6 @@ test("shows the progress of fetching missed events, and then the result", () => 
   expect(recoveryText(recoveryTexts, { ...never, lastRecovery })).toBe(
     "Fetched 12 missed events from 1 neighbour.",
   );
-  expect(
-    recoveryText(recoveryTexts, { ...never, lastRecovery: { ...lastRecovery, sources: [] } }),
-  ).toMatch(/^No missed events/);
 });
 
 test("the web API is at the server's origin, whether the address is private or public", () => {

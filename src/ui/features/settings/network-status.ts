@@ -16,7 +16,7 @@ export function recoveryText(
   if (recoveryProgress !== null) return texts.progress(recoveryProgress.eventCount);
   if (lastRecovery === null) return "";
   const { eventCount, sources } = lastRecovery;
-  return sources.length === 0 ? texts.nothingMissed : texts.fetched(eventCount, sources.length);
+  return texts.fetched(eventCount, sources.length);
 }
 
 /**

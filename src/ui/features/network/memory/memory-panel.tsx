@@ -95,7 +95,7 @@ const Recovery = (props: {
     if (lastRecovery === null)
       return props.mesh.missing.includes("memories") ? texts.noMesh : texts.waiting;
     const { eventCount, sources } = lastRecovery;
-    return sources.length === 0 ? texts.unanswered : texts.finished(eventCount, sources.length);
+    return texts.finished(eventCount, sources.length);
   };
   return (
     <p class="memory-note">
