@@ -31,6 +31,10 @@ test("news stays unread behind the sign-in notice, a sheet and a hidden tab", as
     await openSetting(first, "Recovery");
     await first.getByRole("button", { name: "Show recovery link" }).click();
     const link = await shownCode(first);
+    // Friendship needs only the mailbox, but a tease needs the hey_there, which has a random delay.
+    await expect
+      .poll(() => stranger.view().neighbours.find((nara) => nara.name === name)?.online)
+      .toBe("ONLINE");
     await closeLastPage(first);
     const key = friend.view().friends.all[0]?.key ?? "";
     await friend.greetFriend(key, "wave");
