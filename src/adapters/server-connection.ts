@@ -276,6 +276,7 @@ export function connectOnWebsite(plaza: Plaza): ServerConnection {
     },
     mesh: {
       ...noRelay,
+      isOnWebsite: true,
       setLastWill: (event = "") => link?.publish(lastWillTopic, utf8(event), 0),
     },
   };

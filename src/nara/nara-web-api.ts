@@ -2,6 +2,7 @@
 import { createLogger } from "./base/ports.ts";
 import type { WebApiFactory } from "./nara-requests.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";
+import { hopsOf } from "./services/postcards/signature-chain.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { stashService } from "./services/stash/stash.ts";
 import type { WebApiDeps } from "./web-api/route.ts";
@@ -15,7 +16,17 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const stash = runtime.apiOf(stashService);
   const presence = runtime.apiOf(presenceService);
   const { neighbour, neighbours } = presence;
-  const [journeys, status] = [postcards.home, () => presence.own.status()];
+  const status = () => presence.own.status();
+  // The user keeps its postcards, but their hops show when each carrier was online.
+  const journeys = () =>
+    postcards
+      .home()
+      .filter(
+        (card) =>
+          !hopsOf(card).some(({ nara, timestamp }) =>
+            runtime.hazyPast.hasForgotten([nara], Number(timestamp) * 1000),
+          ),
+      );
   const state = { ledger, projections, lives, neighbour, neighbours, journeys, status };
   const isRemoved = (name: string): boolean =>
     runtime.isBlocked(name) || (ports.erasures?.has(name) ?? false);

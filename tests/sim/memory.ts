@@ -26,6 +26,7 @@ import type { TeaseDelivery } from "../../src/nara/services/gossip/direct-delive
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import { hasMesh } from "./convergence.ts";
+import { createHazyPastJudge } from "./hazy-past.ts";
 import type { Rule, RuleLog } from "./rules.ts";
 import type { Truth } from "./truth.ts";
 
@@ -34,6 +35,8 @@ export interface MemoryJudge {
   watch(instance: Nara): void;
   /** Returns whether an instance holds a social event, or has lost it only for lack of capacity. */
   hasReceived(instance: Nara, id: string): boolean;
+  /** Returns whether promise 13 lets the nara `name` lack an event. */
+  mayHaveForgotten(name: string, event: SyncEvent): boolean;
   checkOwnTease(author: Nara, tease: TeaseDelivery): void;
   /** Checks that a nara has stored a service event, which replaces its earlier ones with that `key`. */
   checkOwnServiceEvent(
@@ -41,7 +44,7 @@ export interface MemoryJudge {
     key: string,
     emitted: Result<{ readonly id: string }, EmitError>,
   ): void;
-  /** Checks the bounds on heartbeats, greetings, pings, reports and chatter, which hold at all times. */
+  /** Checks the bounds on heartbeats, greetings, pings, reports and chatter, and promise 13. They hold at all times. */
   checkBookkeeping(nara: SimulatedNara): void;
   /** Checks the running naras at the end of a calm that began at `calmNs`, in Unix nanoseconds. */
   checkAfterCalm(running: readonly SimulatedNara[], calmNs: bigint): void;
@@ -77,6 +80,7 @@ export function createMemoryJudge(
   { count, report }: RuleLog,
   exemptAuthors: ReadonlySet<string>,
 ): MemoryJudge {
+  const hazyPast = createHazyPastJudge(truth, { count, report });
   const losses = new WeakMap<Ledger, CapacityLosses>();
   const ledgersByName = new Map<string, Ledger>();
   /** The service events that naras have emitted, oldest first. */
@@ -109,6 +113,7 @@ export function createMemoryJudge(
         const isExcused =
           !wants(nara, event.payload) ||
           isReplacedIn(ledger, event) ||
+          hazyPast.mayHaveForgotten(nara.name, event) ||
           lossesOnPath.some(({ ids, horizonNs }) => ids.has(id) || event.tsNs < horizonNs) ||
           (event.tsNs <= windowNs && atMs < (nara.presentSinceMs() ?? 0));
         if (isExcused || holder === nara.name) continue;
@@ -153,7 +158,9 @@ export function createMemoryJudge(
   const checkClout = (nara: SimulatedNara, nowS: number): void => {
     const { projections, trust } = nara.instance().runtime;
     const { clout } = projections;
-    const fresh = createClout(nara.identity, trust);
+    const fresh = createClout(nara.identity, trust, ({ seen }) =>
+      hazyPast.hasPerson(nara.name, seen),
+    );
     for (const event of ledgerOf(nara).events()) fresh.add(event);
     const [believed, computed] = [clout.scores(nowS), fresh.scores(nowS)];
     for (const name of new Set([...believed.keys(), ...computed.keys()])) {
@@ -178,6 +185,7 @@ export function createMemoryJudge(
   };
 
   const checkBookkeeping = (nara: SimulatedNara): void => {
+    hazyPast.check(nara);
     const groups = new Map<string, { readonly size: number; readonly bound: number }>();
     for (const event of ledgerOf(nara).events()) {
       const [type, scope] = bookkeepingGroupOf(event) ?? [];
@@ -194,6 +202,7 @@ export function createMemoryJudge(
   return {
     watch({ name, personality, runtime: { ledger, mesh } }) {
       ledgersByName.set(name, ledger);
+      hazyPast.watch(name, ledger);
       const ids = new Set<string>();
       const lost = { ids, horizonNs: 0n, windowNs: 0n };
       losses.set(ledger, lost);
@@ -223,6 +232,7 @@ export function createMemoryJudge(
       };
     },
     hasReceived,
+    mayHaveForgotten: hazyPast.mayHaveForgotten,
     checkOwnTease(author, { id, target, reason }) {
       if (!storesSocial(author.personality, "tease", reason)) return;
       count("own-tease");

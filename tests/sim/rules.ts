@@ -23,6 +23,8 @@ export const rules = [
   "clout",
   "confidants",
   "bookkeeping",
+  // Promise 13 (hazy-past.ts).
+  "hazy-past",
   // Promise 6: data whose saving was acknowledged is on all of the user's devices.
   "user-data",
   // Promise 7: our naras do not mislead Go naras.

@@ -444,6 +444,8 @@ export interface MeshTransport {
    * there is no relay.
    */
   readonly village?: () => number;
+  /** Set in a website's village, which has a plaza of its own, and no mesh. */
+  readonly isOnWebsite?: boolean;
   /** Returns the relay's status, or undefined without a connection. Absent if there is no tunnel. */
   readonly relayStatus?: () => RelayStatus | undefined;
   /** Returns this nara's bootstrap peers. Absent if it has none. */

@@ -75,12 +75,13 @@ export interface AddedEvent extends EventTrust {
  * | reason | meaning |
  * |---|---|
  * | capacity | the ledger was full, or its capacity was reduced |
+ * | expired | it showed when a person was online, and a village has forgotten that after a day |
  * | removed | a nara that it mentions was removed, or a new key was pinned for its signer or voucher |
  * | replaced | a newer or better-attested event took the place of this heartbeat, greeting, ping, observation, service event or unproven checkpoint |
  *
  * @category Trace
  */
-export type RemovalReason = "capacity" | "removed" | "replaced";
+export type RemovalReason = "capacity" | "expired" | "removed" | "replaced";
 
 export interface RemovedEvent extends EventTrust {
   readonly event: SyncEvent;
@@ -95,7 +96,7 @@ export interface RemovedEvent extends EventTrust {
  * |---|---|
  * | duplicate | the ledger already has an equal or better copy |
  * | ledger_full | all stored events are more important, or the quota for large events is used up |
- * | outdated | the event is replaceable, and its series is full of newer or better-attested events |
+ * | outdated | the event is replaceable, and its series is full of newer or better-attested events. Or it has expired |
  */
 export type AddError = "duplicate" | "ledger_full" | "outdated";
 type AddResult = Result<AddedEvent, AddError>;
@@ -114,6 +115,11 @@ export interface NewestFilter {
 interface LedgerOptions extends KnownNaras {
   /** Maximum number of events. */
   readonly capacity: number;
+  /**
+   * Returns what the ledger may still hold of an event: the event, nothing, or a copy with fewer
+   * votes. By default, nothing expires.
+   */
+  readonly remainsOf?: (event: SyncEvent) => SyncEvent | undefined;
   /** Receives exceptions thrown by listeners. */
   readonly log?: ErrorLog;
 }
@@ -158,6 +164,8 @@ export interface Ledger {
    * @param isSpared selects events that stay nevertheless
    */
   removeNaras(names: readonly string[], isSpared?: EventPredicate): number;
+  /** Reduces these stored events to what remains of them now. */
+  expire(events: readonly SyncEvent[]): void;
   /** Removes the replaceable events that are later than `tsNs`, which would keep newer ones out. */
   removeReplaceableAfter(tsNs: bigint): void;
   /**
@@ -236,7 +244,8 @@ export interface Ledger {
   onRemove(listener: (removed: RemovedEvent) => void): Cancel;
 }
 
-export function createLedger({ capacity: initialCapacity, log, ...naras }: LedgerOptions): Ledger {
+export function createLedger(options: LedgerOptions): Ledger {
+  const { capacity: initialCapacity, log, remainsOf = (event) => event, ...naras } = options;
   const store = createEventStore(naras);
   let capacity = initialCapacity;
   let version = 0;
@@ -410,7 +419,10 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     return evicted === undefined ? err("ledger_full") : ok(removeSlot(evicted, "capacity"));
   };
 
-  const add = (event: CheckedEvent, options = noOptions): AddResult => {
+  const add = (offered: CheckedEvent, options = noOptions): AddResult => {
+    const remains = remainsOf(offered);
+    if (remains === undefined) return err("outdated");
+    const event = alreadyChecked(remains);
     if (event.kind === "checkpoint") removeAndNotify(supersededHearsay(store, event), "replaced");
     const slot = store.find(event.id);
     const trust = trustFor(options);
@@ -426,6 +438,13 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   const trim = (): boolean => {
     removeAndNotify(slotsToTrim(store, capacity), "capacity");
     return nextToTrim(store, capacity) === undefined;
+  };
+
+  const expireSlot = (slot: number): void => {
+    const [event, trust] = [store.eventAt(slot), store.trustAt(slot)];
+    const remains = remainsOf(event);
+    if (remains === undefined) removeAndNotify([slot], "expired");
+    else if (remains !== event) insert(remains, trust, removeSlot(slot, "exchanged"));
   };
 
   const purgeOnNewKey = (name: string, publicKey: string): void => {
@@ -464,7 +483,11 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     },
     trim,
     add,
-    isOutdated: (event) => loserInSeries(event, provenTrust) === event,
+    isOutdated: (event) =>
+      remainsOf(event) === undefined || loserInSeries(event, provenTrust) === event,
+    expire(events) {
+      for (const event of events) if (remainsOf(event) !== event) readById(event.id, expireSlot);
+    },
     removeNaras(names, isSpared = () => false) {
       const slots = slotsNaming(store, names).filter((slot) => !isSpared(store.eventAt(slot)));
       return removeAndNotify(slots, "removed");

@@ -31,6 +31,14 @@ export interface LifeSummary {
   readonly lastSeenMs: number;
 }
 
+/** What a nara is known to run: ours has sent a heartbeat, and a Go nara a Status that is not ours. */
+export type Implementation = "ours" | "go";
+
+/** A summary as it is stored and sent. The events that show the implementation may be forgotten. */
+export interface SharedLife extends LifeSummary {
+  readonly implementation?: Implementation;
+}
+
 export const unknownLife: LifeSummary = {
   online: undefined,
   startMs: 0,

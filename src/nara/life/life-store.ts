@@ -16,6 +16,7 @@ import {
   type Evidence,
   evidenceSpacingMs,
   firstSeenIn,
+  type Implementation,
   isAbsent,
   isLivenessEvidence,
   joinPeriods,
@@ -92,6 +93,8 @@ export interface TrackedLife {
   readonly reportedAbsencesMs: readonly number[];
   /** Since when the nara has been presumed a Go nara. Undefined once it is known to be ours. */
   readonly goNaraSinceMs: number | undefined;
+  /** Whether its Status supports that presumption. */
+  readonly hasGoStatus?: boolean;
   /** The cached result of the latest fold. */
   readonly folded: LifeSummary;
 }
@@ -124,6 +127,8 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
   const { me, clock, offlineTracker, timeoutMsFor } = deps;
   const changed = new Set<string>();
   const toRead = new Set<string>();
+  /** An index of the naras with `hasGoStatus`. It may list further ones until it is next read. */
+  const goNames = new Set<string>();
   const entries = createTieredStore<StoredLife>({
     max: capacity,
     tierOf: (name) => (name === me ? "bootstrap" : deps.tierOf(name)),
@@ -257,6 +262,18 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
       Object.assign(entryOf(name), data);
       scheduleRead(name);
     },
+    recordGoStatus(name: string): void {
+      const entry = entries.get(name);
+      if (entry === undefined) return;
+      Object.assign(entry, { hasGoStatus: true });
+      goNames.add(name);
+    },
+    /** Returns the records of the naras that are known to be Go naras. */
+    goNaras(): readonly TrackedLife[] {
+      for (const name of goNames)
+        if (implementationIn(entries.get(name)) !== "go") goNames.delete(name);
+      return Array.from(goNames, entryOf);
+    },
     recordCheckpointTime(name: string, atS: number): void {
       const entry = entryOf(name);
       Object.assign(entry, { lastCheckpointS: Math.max(entry.lastCheckpointS, atS) });
@@ -329,6 +346,12 @@ function moveBack(life: TrackedLife, { byMs, sinceMs }: Setback, nowMs: number):
     reportedStartMs: 0,
     howdyStartMs: 0,
   };
+}
+
+export function implementationIn(life: TrackedLife | undefined): Implementation | undefined {
+  if (life === undefined) return undefined;
+  if (life.goNaraSinceMs === undefined) return "ours";
+  return life.hasGoStatus ? "go" : undefined;
 }
 
 /** Returns whether a nara has been seen for too long without a heartbeat to be one of ours. */

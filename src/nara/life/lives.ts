@@ -25,6 +25,8 @@ import type { OnlineState } from "../identity/appearance.ts";
 import {
   creditedMsOf,
   type Evidence,
+  type Implementation,
+  isRunning,
   joinPeriods,
   type LifeSummary,
   unknownLife,
@@ -34,7 +36,7 @@ import {
 import { createEvidenceRecorder, type EvidenceRecorder } from "./evidence-recorder.ts";
 import { type FoldContext, type FoldedLife, foldLife } from "./fold.ts";
 import { isRunningGoNara } from "./go-naras.ts";
-import { createLifeStore, type LivesDeps } from "./life-store.ts";
+import { createLifeStore, implementationIn, type LivesDeps } from "./life-store.ts";
 import { createReportSelector } from "./report-selection.ts";
 import { createSummaryAdopter, type SummaryAdopter } from "./summary-adopter.ts";
 
@@ -93,6 +95,12 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
    * minute of uptime, because by then any other nara would have sent a heartbeat.
    */
   runningGoNaras(): readonly string[];
+  /** Returns what a nara is known to run. Unlike `mayBeGoNara`, it presumes nothing. */
+  implementationOf(name: string): Implementation | undefined;
+  /** Records that a nara has signed a Status which does not look like one of ours. */
+  recordGoStatus(name: string): void;
+  /** Returns whether a nara that is known to be a Go nara is running. */
+  isAmongGoNaras(): boolean;
   /** Returns the names of all tracked naras, in the order in which they became known. */
   names(): readonly string[];
   /**
@@ -181,6 +189,9 @@ export function createLives(deps: LivesDeps): Lives {
         .flatMap(([name, { goNaraSinceMs, folded }]) =>
           isRunningGoNara(goNaraSinceMs, folded) ? name : [],
         ),
+    implementationOf: (name) => implementationIn(find(name)),
+    recordGoStatus: store.recordGoStatus,
+    isAmongGoNaras: () => store.goNaras().some(({ folded }) => isRunning(folded)),
     names: () => store.all().map(([name]) => name),
     recordHowdyStart: (name, howdyStartMs) => store.addForNextRead(name, { howdyStartMs }),
     forget: store.forget,

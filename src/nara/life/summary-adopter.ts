@@ -8,6 +8,7 @@ import {
   type LifeSummary,
   livenessTtlMs,
   maxSkewMs,
+  type SharedLife,
 } from "./evidence.ts";
 import type { Uncertainty } from "./fold.ts";
 import { rewindSummary } from "./incomplete-history.ts";
@@ -18,7 +19,7 @@ export interface SummaryAdopter {
    * Adopts a summary from the bootstrap peers, unless the local summary already covers a later
    * time.
    */
-  adoptFromBootstrapPeers(name: string, summary: LifeSummary): void;
+  adoptFromBootstrapPeers(name: string, life: SharedLife): void;
   /**
    * Returns whether this nara needs a summary from equal peers, because the ledger's history of
    * a nara is incomplete. That is so for at most ten minutes after meeting the nara.
@@ -28,14 +29,14 @@ export interface SummaryAdopter {
    * Adopts a plausible summary from equal peers for the time before this nara's own evidence. Does
    * nothing unless `needsSummary` is true and the summary covers the incomplete history.
    */
-  adoptFromEqualPeers(name: string, summary: LifeSummary): void;
+  adoptFromEqualPeers(name: string, life: SharedLife): void;
   /**
    * Restores a persisted life. Call this before any evidence about that nara arrives.
    *
    * @param stoppedByMs A time by which the nara is known to have stopped, in Unix milliseconds. If
    *   given, its next hey_there counts as a restart.
    */
-  restore(name: string, summary: LifeSummary, stoppedByMs?: number): void;
+  restore(name: string, life: SharedLife, stoppedByMs?: number): void;
 }
 
 export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): SummaryAdopter {
@@ -51,7 +52,7 @@ export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): Summary
 
   return {
     needsSummary,
-    adoptFromBootstrapPeers(name, summary) {
+    adoptFromBootstrapPeers(name, { implementation, ...summary }) {
       const life = recordOf(name);
       const atMs = summary.lastSeenMs;
       if (atMs < life.summary.lastSeenMs || atMs > nowMs() + evidenceSpacingMs) return;
@@ -76,8 +77,9 @@ export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): Summary
         ...liveness.filter((item) => item.atMs > atMs),
       ];
       store.update(name, { evidence, reports: [] });
+      if (implementation === "go") store.recordGoStatus(name);
     },
-    adoptFromEqualPeers(name, offered) {
+    adoptFromEqualPeers(name, { implementation: _, ...offered }) {
       const life = recordOf(name);
       if (!needsSummary(name) || offered.lastSeenMs < life.incompleteUntilMs) return;
       const rewound = rewindSummary(offered, life.evidence, store.contextFor(name, life));
@@ -91,18 +93,20 @@ export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): Summary
       // `update` reports no change if only the uptime differs.
       store.markChanged(name);
     },
-    restore(name, summary, stoppedByMs) {
+    restore(name, { implementation, ...summary }, stoppedByMs) {
       const isStopping =
         stoppedByMs !== undefined && summary.lastSeenMs > 0 && summary.online !== "OFFLINE";
       // Record the stop as a synthetic chau. It is dated no later than the end of the grace period,
       // which is when other observers end the run after a crash.
       const atMs = Math.min(stoppedByMs ?? 0, summary.lastSeenMs + livenessTtlMs + 1);
+      const isOurs = name === me || stoppedByMs !== undefined || implementation === "ours";
       store.restore(name, {
         summary,
         summaryUncertainty: assumedUncertaintyOf(summary),
         evidence: isStopping ? [{ kind: "chau", atMs, timeoutMs: livenessTtlMs }] : [],
-        goNaraSinceMs: name === me || stoppedByMs !== undefined ? undefined : summary.lastSeenMs,
+        goNaraSinceMs: isOurs ? undefined : summary.lastSeenMs,
       });
+      if (implementation === "go") store.recordGoStatus(name);
     },
   };
 }

@@ -207,7 +207,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   };
 }
 
-const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
+export const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
   pingEndpoint(deps),
   acquaintancesEndpoint(deps),
   coordinatesEndpoint(deps),

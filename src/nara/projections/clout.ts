@@ -6,10 +6,13 @@
  * depend only on the event's type, its reason and whether the giver likes it (its "weight class").
  * So the projection stores just a sorted list of timestamps per nara, signer and weight class. A
  * score is summed on demand, and limited by the trust that the signers have then (clout-limits.ts).
+ *
+ * An event that the village is going to forget fades out first, so its removal changes no score.
  */
 
 import { createTextHasher } from "#sha256";
 import { secondsOf } from "../base/nanoseconds.ts";
+import { fadeOf, type Sighting, sightingIn } from "../events/presence-traces.ts";
 import type { SocialPayload } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
@@ -50,6 +53,7 @@ export interface Clout {
     event: SyncEvent,
     nowS: number,
   ): (CloutTerm & { readonly name: string }) | undefined;
+  timingOf(event: SyncEvent): Timing;
   /** Returns the source of the events that a nara signs in its own favour. */
   ownSourceOf(name: string): CloutSource;
   /** Returns the limits on a nara's clout in the eyes of `giver`, by default this nara. */
@@ -64,7 +68,12 @@ export interface CloutGroup extends TypeAndReason {
   readonly source: CloutSource;
   /** In Unix seconds. */
   readonly timesS: readonly number[];
+  /** Whether the events are going to be forgotten, and so fade out. */
+  readonly isFading?: boolean;
 }
+
+/** Returns whether the village is going to forget a sighting (runtime/hazy-past.ts). */
+export type Forgets = (sighting: Sighting) => boolean;
 
 /** What the events with the same weight and factor have in common. */
 interface WeightClass extends TypeAndReason {
@@ -75,6 +84,7 @@ interface WeightClass extends TypeAndReason {
 /** The timestamps of the events that differ in nothing else. */
 interface Series extends EventParties {
   readonly weightClass: WeightClass;
+  readonly sighting: Sighting;
   readonly seconds: SortedList;
 }
 
@@ -97,7 +107,11 @@ const seriesOf = (tally: Tally): readonly Series[] => {
   return tally.sorted;
 };
 
-export function createClout(giver: CloutGiver, trust: CloutTrust): Clout {
+export function createClout(
+  giver: CloutGiver,
+  trust: CloutTrust,
+  forgets: Forgets = () => false,
+): Clout {
   const { personality } = giver;
   const resonates = createResonance(giver);
   const halfLife = halfLifeS(personality);
@@ -117,34 +131,44 @@ export function createClout(giver: CloutGiver, trust: CloutTrust): Clout {
     const classKey = `${type}:${reason}:${factor}`;
     const create = () => ({ type, reason, factor, weight: freshWeight(payload, personality) });
     const client = type === "service" ? target : undefined;
+    const sighting = sightingIn(event);
     return {
       name: recipient === "actor" ? actor : target,
-      key: `${classKey}:${actor}:${client ?? ""}`,
+      key: `${classKey}:${actor}:${client ?? ""}:${sighting.seen}`,
+      sighting,
       weightClass: getOrCreate(weightClasses, classKey, create),
       signer: actor,
       client,
     };
   };
 
-  const pointsOf = ({ weight, factor }: WeightClass, timesS: readonly number[], nowS: number) =>
-    factor * timesS.reduce((sum, atS) => sum + agedWeight(weight, nowS - atS, halfLife), 0);
+  const pointsOf = ({ weight, factor }: WeightClass, group: Timing, nowS: number) =>
+    factor * sumWeights(group, weight, halfLife, nowS);
+
+  const timingOf: Clout["timingOf"] = (event) => ({
+    timesS: [secondsOf(event.tsNs)],
+    isFading: forgets(sightingIn(event)),
+  });
 
   const limitsOf: Clout["limitsOf"] = (name, traits = personality) =>
     trust.cloutLimitsOf(name, traits);
 
   const termsOf: Clout["termsOf"] = (name, nowS) => {
     // Merging the signers of each source leaves few terms, however many keys have signed.
-    const merged = new Map<WeightClass, Map<CloutSource, number[]>>();
+    const merged = new Map<WeightClass, Map<string, CloutGroup & { timesS: number[] }>>();
     for (const series of seriesOf(tallies.get(name) ?? createTally())) {
-      const bySource = getOrCreate(merged, series.weightClass, () => new Map());
-      const timesS = getOrCreate(bySource, sourceOf(name, series, trust), () => []);
+      const { type, reason } = series.weightClass;
+      const [source, isFading] = [sourceOf(name, series, trust), forgets(series.sighting)];
+      const groups = getOrCreate(merged, series.weightClass, () => new Map());
+      const create = () => ({ type, reason, source, timesS: [], ...(isFading && { isFading }) });
+      const { timesS } = getOrCreate(groups, isFading ? `fading ${source}` : source, create);
       for (const atS of series.seconds.items()) timesS.push(atS);
     }
-    const terms = [...merged].flatMap(([weightClass, bySource]) =>
-      [...bySource].map(([source, timesS]) => {
-        const { type, reason } = weightClass;
-        return { type, reason, source, timesS, points: pointsOf(weightClass, timesS, nowS) };
-      }),
+    const terms = [...merged].flatMap(([weightClass, groups]) =>
+      [...groups.values()].map((group) => ({
+        ...group,
+        points: pointsOf(weightClass, group, nowS),
+      })),
     );
     return applyLimits(terms, limitsOf(name));
   };
@@ -156,10 +180,10 @@ export function createClout(giver: CloutGiver, trust: CloutTrust): Clout {
     add(event) {
       const change = changeBy(event);
       if (change === undefined) return;
-      const { name, key, weightClass, signer, client } = change;
+      const { name, key, weightClass, signer, client, sighting } = change;
       const tally = getOrCreate(tallies, name, createTally);
       if (!tally.byKey.has(key)) tally.sorted = undefined;
-      const create = () => ({ weightClass, signer, client, seconds: new SortedList() });
+      const create = () => ({ weightClass, signer, client, sighting, seconds: new SortedList() });
       getOrCreate(tally.byKey, key, create).seconds.add(secondsOf(event.tsNs));
     },
     remove(event) {
@@ -177,16 +201,33 @@ export function createClout(giver: CloutGiver, trust: CloutTrust): Clout {
     scores: (nowS) => new Map([...tallies.keys()].map((name) => [name, scoreOf(name, nowS)])),
     scoreOf,
     termsOf,
+    timingOf,
     contributionOf(event, nowS) {
       const change = changeBy(event);
       if (change === undefined) return undefined;
-      const points = pointsOf(change.weightClass, [secondsOf(event.tsNs)], nowS);
+      const points = pointsOf(change.weightClass, timingOf(event), nowS);
       return { name: change.name, source: sourceOf(change.name, change, trust), points };
     },
     ownSourceOf: (name) => sourceOf(name, { signer: name, client: undefined }, trust),
     limitsOf,
   };
 }
+
+/** What the decay of a group depends on. */
+export type Timing = Pick<CloutGroup, "timesS" | "isFading">;
+
+/** Returns what is left at `nowS` of a group whose events have each had the weight `fresh`. */
+export const sumWeights = (
+  { timesS, isFading }: Timing,
+  fresh: number,
+  halfLife: number,
+  nowS: number,
+): number =>
+  timesS.reduce(
+    (sum, atS) =>
+      sum + agedWeight(fresh, nowS - atS, halfLife) * (isFading ? fadeOf(nowS - atS) : 1),
+    0,
+  );
 
 function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
   const known = map.get(key);
@@ -211,10 +252,7 @@ export function expectedPoints(
   liked = chanceOf(giver) / 100,
 ): number {
   const factor = liked * factorOf(group, true) + (1 - liked) * factorOf(group, false);
-  const [fresh, halfLife] = [freshWeight(group, giver), halfLifeS(giver)];
-  return (
-    factor * group.timesS.reduce((sum, atS) => sum + agedWeight(fresh, nowS - atS, halfLife), 0)
-  );
+  return factor * sumWeights(group, freshWeight(group, giver), halfLifeS(giver), nowS);
 }
 
 /** Returns the points of a new, liked event before any trait of the giver changes its weight. */

@@ -25,6 +25,7 @@ import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 import type { EventGate } from "./event-queries.ts";
+import { createHazyPast, type HazyPast } from "./hazy-past.ts";
 import type { NaraSettings } from "./settings.ts";
 import { createServiceKinds, type ServiceKinds } from "./stored-event.ts";
 import { createTrace, type Trace, type TracedOrigin } from "./trace.ts";
@@ -70,6 +71,7 @@ export interface NetworkState {
   readonly lives: Lives;
   readonly trust: Trust;
   readonly ignoredEvents: IgnoredEvents;
+  readonly hazyPast: HazyPast;
   readonly eventListeners: Listeners<SyncEvent>;
   readonly projections: Projections;
   readonly drops: DropCounters;
@@ -112,6 +114,7 @@ export function createNetworkState(
     tierOf,
     hasLimitedClout: (name) => name !== me.name && !trust.isBelievedInFull(name),
     daysKnownOf: (name) => lives.daysKnownOf(name),
+    remainsOf: (event) => hazyPast.remainsOf(event),
     log,
   });
   settings.onMemoryChange(({ maxEvents }) => {
@@ -157,6 +160,7 @@ export function createNetworkState(
   });
   const eventListeners = createListeners<SyncEvent>(log);
   const ignoredEvents = createIgnoredEvents(me.name, eventListeners.notify, lives.onlineMinutesOf);
+  const hazyPast = createHazyPast({ ...ports, ledger, ignoredEvents, keyring, lives, trust });
   // When a name passes to another key, the new owner must inherit nothing of the previous one. Whatever
   // is held by name goes with the key. Only the ledger waits for the next key, which may be the same.
   keyring.onKeyForgotten(lives.forget);
@@ -196,8 +200,9 @@ export function createNetworkState(
     lives,
     trust,
     ignoredEvents,
+    hazyPast,
     eventListeners,
-    projections: createProjections(ledger, identity, trust),
+    projections: createProjections(ledger, identity, trust, hazyPast.forgets),
     drops,
     tracer,
     isBlocked,

@@ -53,6 +53,7 @@ type ExposedNetworkState = Pick<
   | "trust"
   | "lives"
   | "offlineTracker"
+  | "hazyPast"
   | "ledger"
   | "serviceKinds"
   | "eventGate"
@@ -193,6 +194,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     isBlocked: networkState.isBlocked,
     lives: networkState.lives,
     offlineTracker: networkState.offlineTracker,
+    hazyPast: networkState.hazyPast,
     ledger: networkState.ledger,
     serviceKinds: networkState.serviceKinds,
     eventGate: networkState.eventGate,

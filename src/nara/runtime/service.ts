@@ -266,6 +266,7 @@ type SharedNetworkState = Pick<
   | "lives"
   | "neighbourStore"
   | "offlineTracker"
+  | "hazyPast"
   | "isBlocked"
   | "drops"
 >;

@@ -9,7 +9,7 @@ import { isTrustedTier } from "../base/tiers.ts";
 import { canonicalBase64 } from "../codec/base64.ts";
 import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
 import { parseOnlineState } from "../identity/appearance.ts";
-import type { LifeSummary } from "../life/evidence.ts";
+import type { SharedLife } from "../life/evidence.ts";
 import type { Lives } from "../life/lives.ts";
 import type { Directory } from "./directory.ts";
 import type { IdOwner, Keyring } from "./keyring.ts";
@@ -20,7 +20,7 @@ export interface Acquaintance extends IdOwner {
   readonly isTrusted: boolean;
   /** See projections/clout-limits.ts. */
   readonly isBelievedInFull?: boolean;
-  readonly life: LifeSummary;
+  readonly life: SharedLife;
 }
 
 export interface AcquaintanceSource {
@@ -48,8 +48,11 @@ export const listAcquaintances = (
       id: keyring.idOf(name),
       isTrusted: isTrustedTier(trust.tierOf(name)),
       isBelievedInFull: trust.isBelievedInFull(name),
-      life: lives.summaryOf(name),
+      life: withImplementation(lives.summaryOf(name), lives.implementationOf(name)),
     }));
+
+const withImplementation = (life: SharedLife, implementation: string | undefined): SharedLife =>
+  implementation === "ours" || implementation === "go" ? { ...life, implementation } : life;
 
 /** Reports an entry as the server's word. Returns whether its key now holds the name. */
 export const pinAcquaintance = (directory: Pick<Directory, "pin">, entry: Acquaintance): boolean =>
@@ -70,6 +73,7 @@ export const acquaintanceType = convertedType(
     uptime_ms: omitEmpty(safeInt),
     claimed_ms: omitEmpty(safeInt),
     last_seen_ms: omitEmpty(safeInt),
+    runs: omitEmpty(text),
   }),
   (wire): Acquaintance => ({
     name: wire.name,
@@ -77,15 +81,18 @@ export const acquaintanceType = convertedType(
     id: wire.id || undefined,
     isTrusted: wire.trusted,
     isBelievedInFull: wire.believed,
-    life: {
-      online: parseOnlineState(wire.online),
-      startMs: wire.start_ms,
-      restarts: wire.restarts,
-      lastRestartMs: wire.last_restart_ms,
-      uptimeMs: wire.uptime_ms,
-      claimedMs: wire.claimed_ms,
-      lastSeenMs: wire.last_seen_ms,
-    },
+    life: withImplementation(
+      {
+        online: parseOnlineState(wire.online),
+        startMs: wire.start_ms,
+        restarts: wire.restarts,
+        lastRestartMs: wire.last_restart_ms,
+        uptimeMs: wire.uptime_ms,
+        claimedMs: wire.claimed_ms,
+        lastSeenMs: wire.last_seen_ms,
+      },
+      wire.runs,
+    ),
   }),
   ({ name, publicKey, id, isTrusted, isBelievedInFull = false, life }) => ({
     name,
@@ -100,6 +107,7 @@ export const acquaintanceType = convertedType(
     uptime_ms: life.uptimeMs,
     claimed_ms: life.claimedMs,
     last_seen_ms: life.lastSeenMs,
+    runs: life.implementation ?? "",
   }),
 );
 

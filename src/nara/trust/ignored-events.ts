@@ -14,6 +14,7 @@ export interface IgnoredEvents {
   get(id: string): SyncEvent | undefined;
   /** Deletes all events that involve the nara `name`, and returns them. */
   forget(name: string): readonly SyncEvent[];
+  removeWhere(isUnwanted: (event: SyncEvent) => boolean): void;
   /** Returns all events, in order of arrival. */
   all(): readonly SyncEvent[];
 }
@@ -59,6 +60,9 @@ export function createIgnoredEvents(
       const involved = [...events.values()].filter((event) => namesIn(event).includes(name));
       for (const { id } of involved) events.delete(id);
       return involved;
+    },
+    removeWhere(isUnwanted) {
+      for (const event of events.values()) if (isUnwanted(event)) events.delete(event.id);
     },
     all: () => [...events.values()],
   };

@@ -49,15 +49,7 @@ export interface WebApi extends Stream {
  */
 export function createWebApi(deps: WebApiDeps, fallback: MeshHandler): WebApi {
   const { workBudget } = deps;
-  const routes = [
-    ...naraRoutes(deps),
-    ...socialAndPlacesRoutes(deps),
-    ...inspectorRoutes(deps),
-    metricsRoute(deps),
-    ...ownerRoutes(deps),
-    jsonRoute("/", () => ({ server: deps.me.name })),
-    noStream,
-  ];
+  const routes = routesOf(deps);
   const exact = new Map(routes.map((route) => [route.path, route]));
   const prefixed = routes.filter(({ path }) => path !== "/" && path.endsWith("/"));
 
@@ -92,6 +84,16 @@ export function createWebApi(deps: WebApiDeps, fallback: MeshHandler): WebApi {
     },
   };
 }
+
+export const routesOf = (deps: WebApiDeps): readonly WebRoute[] => [
+  ...naraRoutes(deps),
+  ...socialAndPlacesRoutes(deps),
+  ...inspectorRoutes(deps),
+  metricsRoute(deps),
+  ...ownerRoutes(deps),
+  jsonRoute("/", () => ({ server: deps.me.name })),
+  noStream,
+];
 
 /**
  * The fallback for an HTTP server that cannot stream, with the same error as in the Go reference

@@ -192,6 +192,7 @@ export function startWebsiteResidents(deps: WebsiteResidentsDeps, plaza: Plaza):
         mintVillageResident(deps.random.bytes(32)),
       ),
       bootstrapPeers: [],
+      meshOf: () => ({ ...noMesh, isOnWebsite: true }),
       plaza: withListener(plaza, (bytes) => {
         receivedBytes += bytes + bytesPerMessage;
         if (receivedBytes < limits.website.receivedBytes || current !== residents) return;

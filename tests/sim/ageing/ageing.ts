@@ -4,7 +4,7 @@
  * left for them, or send a postcard. Twice, the server runs with a wrong clock. At the end, the server
  * and the phones restart, and everybody must recover the teases of the last visits. Each regular must
  * also hold what was left for it in the last week, and both it and the residents the events with which
- * it has earned clout.
+ * it has earned clout, except the traces that a village forgets.
  *
  * The pages run only the protocol, and there is no attacker.
  */
@@ -179,7 +179,9 @@ export async function runAgeing(
 
   const checkOwnEvents = (): void => {
     const sinceNs = clock.nowNs() - nsOfMs(rememberedHours * hourMs);
-    const due = [...earned.values()].filter(({ tsNs }) => tsNs > sinceNs);
+    const due = [...earned.values()].filter(
+      (event) => event.tsNs > sinceNs && !judge.mayHaveForgotten(event.emitter, event),
+    );
     const lost = due.filter((event) => {
       const { type, reason } = event.payload;
       const lacking = [world.naraNamed(earnerOf(event) ?? ""), ...residents].find(

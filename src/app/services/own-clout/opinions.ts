@@ -13,13 +13,13 @@ import { type GoNaraEvidence, looksLikeGoNara } from "../../../nara/life/go-nara
 import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
 import { hasSentStatus, isOnline } from "../../../nara/neighbours/neighbour.ts";
 import {
-  agedWeight,
   basePoints,
   type CloutGroup,
   dependsOnResonance,
   expectedPoints,
   freshWeight,
   halfLifeS,
+  sumWeights,
   type TypeAndReason,
 } from "../../../nara/projections/clout.ts";
 import {
@@ -148,10 +148,10 @@ const ignoredAbout = (subject: string, { ignoredEvents }: OpinionDeps) =>
     .flatMap((event) => (event.kind === "social" && event.payload.actor === subject ? event : []))
     .filter(({ payload }) => basePoints(payload) !== 0);
 
-const toGroup = ({ payload: { type, reason }, tsNs }: SyncEventOf<"social">) => ({
-  type,
-  reason,
-  timesS: [secondsOf(tsNs)],
+const toGroup = (event: SyncEventOf<"social">, { projections }: OpinionDeps) => ({
+  type: event.payload.type,
+  reason: event.payload.reason,
+  ...projections.clout.timingOf(event),
 });
 
 /** Returns all known events that can affect the subject's clout. */
@@ -160,7 +160,7 @@ function groupsAbout(subject: string, nara: OpinionDeps): readonly CloutGroup[] 
   const source = clout.ownSourceOf(subject);
   return [
     ...clout.termsOf(subject, secondsOf(nara.clock.nowNs())),
-    ...ignoredAbout(subject, nara).map((event) => ({ ...toGroup(event), source })),
+    ...ignoredAbout(subject, nara).map((event) => ({ ...toGroup(event, nara), source })),
   ];
 }
 
@@ -322,11 +322,11 @@ export function explainOpinion(
       /** The points before personality and age. */
       base: basePoints(payload),
       /** The share of its weight that the event still has. */
-      decay: agedWeight(fresh, nowS - secondsOf(tsNs), halfLifeS(personality)) / fresh,
+      decay: sumWeights(toGroup(event, nara), fresh, halfLifeS(personality), nowS) / fresh,
       points:
         basis === "own"
           ? (clout.contributionOf(event, nowS)?.points ?? 0)
-          : estimate(toGroup(event), giver, nowS),
+          : estimate(toGroup(event, nara), giver, nowS),
     };
   };
   const stored = ledger.newest(

@@ -18,7 +18,7 @@ import { chau, heyThere } from "../../events/presence.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isAbsent, livenessTtlMs } from "../../life/evidence.ts";
-import { actualTransportMode } from "../../life/go-naras.ts";
+import { actualTransportMode, looksLikeGoNara } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import {
   hasSentStatus,
@@ -211,6 +211,7 @@ export function handleMessages(
       ...mergeStatus({ ...zeroStatus, observations: null, publicKey }, withCheckedTrend(status)),
       transportMode: actualTransportMode(status),
     }));
+    if (looksLikeGoNara(nara, { name: from, status })) lives.recordGoStatus(from);
     // Prefer the address from the hey_there, which a nara sends whenever its address changes. A
     // replayed newspaper could name an old address that now belongs to an attacker.
     if (!isLatest) return;

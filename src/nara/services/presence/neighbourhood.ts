@@ -45,6 +45,8 @@ export interface Neighbourhood {
    * is online.
    */
   noteRoundTrip(name: string, lastMs: number): void;
+  /** Deletes the round trips whose time would show an earlier visit of a person. */
+  forgetOldRoundTrips(): void;
   /** Exempts the naras that match `rule` from `forgetLongAbsent`. */
   retain(rule: (name: string) => boolean): void;
   /** Deletes the keys and events of naras whose retention period has expired, but no service event. */
@@ -135,6 +137,14 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
           measuredAtS: secondsOf(clock.nowNs()),
         },
       }));
+    },
+    forgetOldRoundTrips() {
+      for (const { roundTrip, ...rest } of neighbours.all()) {
+        if (!roundTrip || !nara.hazyPast.hasForgotten([rest.name], roundTrip.measuredAtS * 1000))
+          continue;
+        neighbours.set(rest.name, rest);
+        update(rest.name);
+      }
     },
     retain(rule) {
       retentionRules.push(rule);

@@ -140,8 +140,11 @@ const confirmationOfOthers: Rule = (known) => {
 const unreportedRestart: Rule = ({ isInformed, folded, reports }) =>
   isInformed ? missingRestart(folded, reports) : undefined;
 
-const unreportedStart: Rule = ({ isInformed, reportable, reports, input }) =>
-  isInformed ? missingStart(reportable, reports, input.evidence[0]?.atMs) : undefined;
+/** A start whose report the village has forgotten is not reported again. */
+const unreportedStart: Rule = ({ nara, subject, isInformed, reportable, reports, input }) =>
+  isInformed && !nara.hazyPast.hasForgotten([subject], reportable.summary.startMs)
+    ? missingStart(reportable, reports, input.evidence[0]?.atMs)
+    : undefined;
 
 /** Returns the oldest status change that `reports` lack, if this nara may sign it. */
 function changeMissingFrom(reports: ReportEvents, known: Knowledge): MissingReport | undefined {

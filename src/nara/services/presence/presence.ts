@@ -116,6 +116,7 @@ export const presenceService = builtInService({
 
     const updateLives = (): void => {
       lives.update();
+      if (nara.hazyPast.sweep()) neighbourhood.forgetOldRoundTrips();
       neighbourhood.refresh();
       probeOwnConnection(nara, neighbourhood);
       if (isPassive()) return;

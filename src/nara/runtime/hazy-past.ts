@@ -1,0 +1,112 @@
+/**
+ * Makes a nara forget when people came and went (promise 13). events/presence-traces.ts says what
+ * is forgotten, and this module where and when.
+ *
+ * That is in a village on its server's own plaza, while no Go nara is running there. Go naras need
+ * the history, and keep it themselves. Any client can pose as one, but only for as long as it
+ * listens, and a listener can keep notes anyway.
+ */
+import { msOf, nsOfMs } from "../base/nanoseconds.ts";
+import type { Clock, Ports } from "../base/ports.ts";
+import {
+  type RoleOf,
+  type Sighting,
+  showsPerson,
+  type TraceContext,
+  traceSweepMs,
+  traceTtlMs,
+  withoutTraces,
+} from "../events/presence-traces.ts";
+import { embedsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import type { Ledger } from "../ledger/ledger.ts";
+import { provenOnly } from "../ledger/queries.ts";
+import type { Lives } from "../life/lives.ts";
+import type { IgnoredEvents } from "../trust/ignored-events.ts";
+import type { Keyring } from "../trust/keyring.ts";
+import type { Trust } from "../trust/trust.ts";
+
+export interface HazyPast {
+  /** Returns whether a sighting is going to be forgotten. */
+  forgets(sighting: Sighting): boolean;
+  /** Returns whether it is time to forget that any of these naras was online at `atMs`. */
+  hasForgotten(names: readonly string[], atMs: number): boolean;
+  /** Returns what this nara may still hold of an event. */
+  remainsOf(event: SyncEvent): SyncEvent | undefined;
+  /** Removes the expired traces, and returns whether a periodic sweep was due. Call it every few seconds. */
+  sweep(): boolean;
+}
+
+interface HazyPastDeps extends Pick<Ports, "mesh"> {
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly ledger: Ledger;
+  readonly ignoredEvents: Pick<IgnoredEvents, "removeWhere">;
+  readonly keyring: Pick<Keyring, "nameOfId">;
+  readonly lives: Pick<Lives, "implementationOf" | "isAmongGoNaras">;
+  readonly trust: Pick<Trust, "isBelievedInFull">;
+}
+
+export function createHazyPast(deps: HazyPastDeps): HazyPast {
+  const { clock, mesh, ledger, keyring, lives, trust } = deps;
+  const residents = () => mesh.bootstrapPeers?.() ?? [];
+  const nowMs = (): number => msOf(clock.nowNs());
+  /** The relay's last word, which outlasts the connection. */
+  let isOnExternalBroker = false;
+  let sweptAtMs = Number.NEGATIVE_INFINITY;
+  /** Earlier events have been swept, or were checked as they arrived. */
+  let cleanUntilNs = 0n;
+  /** The naras with a new greeting or checkpoint, which supersedes an expired one at once. */
+  const renewed = new Set<string>();
+
+  const isForgetful = (): boolean => {
+    const status = mesh.relayStatus?.();
+    if (status !== undefined) isOnExternalBroker = status.broker !== undefined;
+    const hasOwnPlaza = mesh.isOnWebsite || (residents().length > 0 && !isOnExternalBroker);
+    return hasOwnPlaza && !lives.isAmongGoNaras();
+  };
+
+  const roleOf: RoleOf = (name) => {
+    if (residents().some((resident) => resident.name === name)) return "resident";
+    if (lives.implementationOf(name) === "go") return "go";
+    // Not every resident of a large village is a bootstrap peer.
+    return residents().length > 0 && trust.isBelievedInFull(name) ? "resident" : "person";
+  };
+  const context: TraceContext = {
+    roleOf,
+    isProgramId(id) {
+      const name = keyring.nameOfId(id);
+      return name !== undefined && roleOf(name) !== "person";
+    },
+    storedAbout: (kind, name) => provenOnly(ledger).targeting(kind, name) as readonly SyncEvent[],
+  };
+
+  const hasExpired = (atMs: number): boolean => nowMs() - atMs >= traceTtlMs && isForgetful();
+  const remainsOf: HazyPast["remainsOf"] = (event) =>
+    hasExpired(msOf(event.tsNs)) ? withoutTraces(event, context) : event;
+
+  ledger.onAdd(({ event }) => {
+    if (embedsKey(event) || event.kind === "checkpoint") renewed.add(targetOf(event));
+  });
+
+  return {
+    forgets: (sighting) => showsPerson(sighting, roleOf) && isForgetful(),
+    hasForgotten: (names, atMs) =>
+      hasExpired(atMs) && names.some((name) => roleOf(name) === "person"),
+    remainsOf,
+    sweep() {
+      const names = [...renewed];
+      renewed.clear();
+      if (!isForgetful()) {
+        cleanUntilNs = 0n;
+        return false;
+      }
+      if (cleanUntilNs > 0n) ledger.expire(names.flatMap(ledger.about));
+      // The wall clock decides, because it also runs while a device sleeps.
+      if (Math.abs(nowMs() - sweptAtMs) < traceSweepMs) return false;
+      sweptAtMs = nowMs();
+      ledger.expire(ledger.since(cleanUntilNs));
+      cleanUntilNs = nsOfMs(sweptAtMs - traceTtlMs);
+      deps.ignoredEvents.removeWhere((event) => remainsOf(event) === undefined);
+      return true;
+    },
+  };
+}
