@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, Page } from "@playwright/test";
 import { newlyStartedS } from "../../src/nara/services/presence/howdy-responder.ts";
 import { addressOf } from "../../src/shared/addresses.ts";
-import { openView, visitAfterBirth } from "../../tests/e2e/support/nara-page.ts";
+import { visitAfterBirth } from "../../tests/e2e/support/nara-page.ts";
 import { storeSoul } from "../../tests/e2e/support/souls.ts";
 import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
@@ -104,7 +104,7 @@ async function measureBuild(
   const profile = await browser.newContext({ viewport: { width: 390, height: 844 } });
   const linkBytes = (): number => link.httpBytes() + link.webSocketBytes();
   const openLadder = async (page: Page): Promise<number> => {
-    await openView(page, addressOf("clout"));
+    await page.goto(link.url + addressOf("clout"), { waitUntil: "commit" });
     return timeOfStage(page, "ladder");
   };
   const comeBack = async <Output>(measure: (page: Page) => Promise<Output>): Promise<Output> => {
@@ -140,8 +140,6 @@ async function measureBuild(
       });
       const onLadder = await comeBack(async (page) => {
         const bytesBefore = linkBytes();
-        await page.goto(link.url, { waitUntil: "commit" });
-        await timeOfStage(page, "home");
         const ladderS = await openLadder(page);
         const kilobytes = (linkBytes() - bytesBefore) / 1024;
         const status = (await page.locator(".clout [role=status]").first().textContent()) ?? "";

@@ -1,6 +1,7 @@
 /**
  * Writes the data folder of a week-old village in seconds. Nothing is simulated: each visit leaves
- * the events that it leaves on average in `npm run sim -- --days 7`, which takes half an hour.
+ * about the events that it leaves in `npm run sim -- --days 7`, which takes half an hour. Checkpoints
+ * and the residents' own chatter are left out.
  *
  * The folder has the oldest format that the server upgrades, so that earlier builds open it too.
  */
@@ -65,7 +66,7 @@ const roundMs = 12 * 3_600_000;
 const rounds = 14;
 const visitMs = { least: 40_000, most: 300_000 };
 /** The average number of each, for one visit. */
-const perVisit = { postcards: 0.5, waves: 0.5, automaticTeases: 0.7, reporters: 4.5 };
+const perVisit = { postcards: 0.5, waves: 0.5, automaticTeases: 0.7, reporters: 5.5 };
 
 /** The same seed gives the same naras and events, dated back from the present. */
 export async function writeWeekOldVillage(

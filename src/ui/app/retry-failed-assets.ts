@@ -1,6 +1,7 @@
 /**
  * Reloads the page after a failed download (docs/explanation/browser.md). The build inlines this
- * script into the HTML, because a separate file could fail to load itself.
+ * script into the HTML, because a separate file could fail to load itself. As the page's
+ * first script, it also opens the worker.
  */
 import { broken as en } from "../../locales/en/startup.ts";
 import { broken as es } from "../../locales/es/startup.ts";
@@ -14,6 +15,7 @@ import {
   watchDownload,
 } from "../../shared/retry-download.ts";
 import { saveAndReload } from "../../worker/page/app-updates.ts";
+import { openWorkerEarly } from "../../worker/page/early-worker.ts";
 
 const maxReloads = 4;
 const reloadsKey = "nara-reloads";
@@ -77,6 +79,7 @@ function checkAsset({ target, type }: Event): void {
   if (type === "error" || (isStyle && target.sheet?.cssRules.length === 0)) recover();
 }
 
+openWorkerEarly();
 onDownloadFailed(recover);
 void watchDownload(new Promise((resolve) => addEventListener("DOMContentLoaded", resolve)));
 document.addEventListener("error", checkAsset, true);

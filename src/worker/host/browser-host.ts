@@ -164,12 +164,17 @@ function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, loc
     importRuntime().catch(() => {});
     return response;
   };
+  const store = createSoulStore(storage);
+  // A stored nara needs the runtime in any case, and a slow page says hello late.
+  void store.read().then(({ status }) => {
+    if (status === "found") void loadRuntime();
+  });
   const host = createHost({
     ...shared,
     workerName: scope.name,
     loadedAtMs: Date.now(),
     storage,
-    store: createSoulStore(storage),
+    store,
     locks,
     // The recovery cookie restores the user's nara, so only the app's worker may use it. An embed
     // must run a separate nara, even where the browser would send the cookie.

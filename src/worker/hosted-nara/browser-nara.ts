@@ -15,6 +15,7 @@ import { createAppNara } from "../../app/app-nara.ts";
 import type { Hpke } from "../../app/base/hpke.ts";
 import { noServer } from "../../app/base/server-api.ts";
 import { collectAlbumItems } from "../../app/device/album-collector.ts";
+import { arrivalService } from "../../app/device/arrival.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { createHandover } from "../../app/device/handover.ts";
 import { ownNameService } from "../../app/device/own-name.ts";
@@ -92,6 +93,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         ports: { ...shared, crypto, mesh: connection.mesh, plaza },
         server: connection.server,
         services: [
+          arrivalService,
           visits,
           pageCacheService,
           pageNeighboursService,
@@ -99,7 +101,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
           outboxService(serviceValues, canReachPeers),
           eventFilesService(shared.clock, isOnWebsite),
           websiteVillageService(settings.village),
-        ],
+        ] as const,
       });
       nara.runtime.apiOf(visits).record(nara);
       const stopCollecting = collectAlbumItems(nara, residentNews, values.onState);

@@ -128,6 +128,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
   let stage: Stage | undefined;
   let playing: readonly News[] = [];
   let timer: number | undefined;
+  let deferred: number | undefined;
   /** The cast as it was before the most recent removal. */
   let castBefore: readonly PlacedNara[] = [];
 
@@ -267,9 +268,13 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     options.isPaused?.();
     // Inside an effect, Solid would not render new cast members before the scene measures them. A
     // task of its own also lets the browser handle input between the update and the scene.
-    const deferred = window.setTimeout(continueQueue);
-    onCleanup(() => window.clearTimeout(deferred));
+    // A pending task keeps its turn, or a stream of updates would postpone the scene.
+    deferred ??= window.setTimeout(() => {
+      deferred = undefined;
+      continueQueue();
+    });
   });
+  onCleanup(() => window.clearTimeout(deferred));
   listen(document, "visibilitychange", continueQueue);
   onCleanup(end);
 
