@@ -15,6 +15,7 @@ import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { createServer } from "../../sim/fuzz/server.ts";
 import { universalReason } from "../../sim/fuzz/socialise.ts";
 import { createWorld } from "../../sim/world.ts";
+import { startGoNara } from "../../support/go-nara/go-nara.ts";
 import { browserHost } from "../../support/lively-village.ts";
 
 // The spies reveal the dependencies from which the routers build their tables.
@@ -245,4 +246,46 @@ describe.for(["keeps running", "was stopped"])("a day later, if the server %s", 
     for (const { instance } of [host, newcomer, alice])
       expect(instance().runtime.lives.lifeOf(alice.name).restarts).toBe(life.restarts + 1);
   });
+});
+
+test("a Go nara on the village's plaza suspends the forgetting, also across a restart", async () => {
+  const world = createWorld({ seed: 1, mallory: false });
+  const server = createServer(world, { residentCount: 2, plaza: "own" });
+  const [alice, newcomer] = [server.addPage("alice"), server.addPage("newcomer")];
+  const hostLedger = () => server.residents[0]!.instance().runtime.ledger;
+  const arrivalsOf = (name: string) => hostLedger().targeting("hey-there", name).length;
+  const meshIp = "100.64.9.1";
+  const mesh = { ...world.mesh, join: () => world.createPorts("gopher", meshIp).mesh };
+  server.start();
+  await world.pass({ seconds: 30 });
+  const startGopher = () =>
+    startGoNara(
+      { ...world, broker: world.plaza, mesh },
+      { name: "gopher", meshIp, tailnet: new Map(), seed: "1" },
+    );
+  const firstRun = startGopher();
+  await world.pass({ seconds: 30 });
+  await Promise.all([firstRun.stop(), world.pass({ seconds: 30 })]);
+  const gopher = startGopher();
+  for (let visit = 0; visit < 2; visit++) {
+    alice.start();
+    await world.pass({ minutes: 1 });
+    await Promise.all([alice.leave(), world.pass({ minutes: 1 })]);
+  }
+  const goArrivals = arrivalsOf("gopher");
+  expect(goArrivals).toBeGreaterThan(1);
+
+  await Promise.all([server.leave(), world.pass({ seconds: 5 })]);
+  gopher.kill();
+  server.skew(dayMs);
+  newcomer.skew(dayMs);
+  server.start();
+  newcomer.start();
+  await world.pass({ seconds: 30 });
+  expect([arrivalsOf("alice"), arrivalsOf("gopher")]).toEqual([2, goArrivals]);
+  expect(newcomer.instance().runtime.lives.isAmongGoNaras()).toBe(true);
+
+  // The Go nara has not come back, so it times out.
+  await world.pass({ minutes: 15 });
+  expect([arrivalsOf("alice"), arrivalsOf("gopher")]).toEqual([1, goArrivals]);
 });

@@ -6,17 +6,24 @@
  */
 
 import { msOf, nsOfMs, secondsOf } from "../../../nara/base/nanoseconds.ts";
+import { isReconnect } from "../../../nara/events/presence.ts";
 import {
   actorOf,
   embedsKey,
   encodeSyncEvent,
   isSigned,
   newestFirst,
+  oldestFirst,
   type SyncEvent,
   targetOf,
 } from "../../../nara/events/sync-event.ts";
 import type { OnlineState } from "../../../nara/identity/appearance.ts";
-import { isLivenessEvidence, livenessTtlMs, unknownLife } from "../../../nara/life/evidence.ts";
+import {
+  isLivenessEvidence,
+  livenessTtlMs,
+  maxSkewMs,
+  unknownLife,
+} from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
 import { reportedUptime, reportsAbout } from "../../../nara/life/go-accounting.ts";
 import {
@@ -145,9 +152,19 @@ const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> 
  */
 function earlierInput(name: string, nowMs: number, { lives, clock }: ExplanationDeps): LifeInput {
   const all = lives.trustedEventsAbout(name);
-  const sinceMs = incompleteUntilMs(all);
+  const { totalUptimeS, startTimeS, restarts } = lives.lifeOf(name);
+  const [first, ...later] = oldestFirst(all.filter(embedsKey));
+  // A village forgets a person's earlier visits, including the first.
+  const firstMs = msOf(first?.tsNs ?? 0n);
+  const isForgotten = startTimeS > 0 && firstMs - startTimeS * 1000 > livenessTtlMs;
+  const sinceMs = Math.max(incompleteUntilMs(all), isForgotten ? firstMs - maxSkewMs : 0);
   const hasEarlierHistory = sinceMs > 0 && nowMs >= sinceMs;
-  const { totalUptimeS } = lives.lifeOf(name);
+  const laterStarts = later.filter(({ kind, tsNs }) => kind === "hey-there" && !isReconnect(tsNs));
+  const earlierTotals = isForgotten &&
+    hasEarlierHistory && {
+      startMs: startTimeS * 1000,
+      restarts: Math.max(0, restarts - laterStarts.length),
+    };
   const earlierUptimeS = hasEarlierHistory
     ? uptimeBeforeS(uptimePeriods(name, all), totalUptimeS, secondsOf(clock.nowNs()))
     : 0;
@@ -176,7 +193,7 @@ function earlierInput(name: string, nowMs: number, { lives, clock }: Explanation
     ? [{ kind: "event", atMs: nowMs, timeoutMs: livenessTtlMs } as const]
     : [];
   return {
-    summary: { ...unknownLife, uptimeMs: Math.max(0, earlierUptimeS) * 1000 },
+    summary: { ...unknownLife, ...earlierTotals, uptimeMs: Math.max(0, earlierUptimeS) * 1000 },
     evidence,
     context,
   };

@@ -236,6 +236,29 @@ test("an event's explanation includes its arrival path and its effects on belief
   expect(JSON.parse(found?.source ?? "")).toMatchObject({ id: event.id, svc: "social" });
 });
 
+test("earlier beliefs keep the totals of the visits that the ledger has forgotten", () => {
+  const { clock, ledger, lives, recall } = memoryOf([]);
+  const nowS = Number(clock.nowNs() / s);
+  const [startS, arrivalS] = [nowS - 500_000, nowS - 7200];
+  lives.restore("bob", {
+    online: "OFFLINE",
+    startMs: startS * 1000,
+    restarts: 12,
+    lastRestartMs: arrivalS * 1000,
+    uptimeMs: 9_000_000,
+    claimedMs: 0,
+    lastSeenMs: (arrivalS + 200) * 1000,
+  });
+  const heyThere = newSyncEvent("hey-there", BigInt(arrivalS) * s, { From: "bob", PublicKey: "k" });
+  for (const event of [heyThere, chau(arrivalS + 200, "bob")]) addEvent(ledger, event);
+  const values = recall.beliefs("bob", 3_600_000).map(({ belief, value }) => [belief, value]);
+  expect(Object.fromEntries(values)).toMatchObject({
+    "start-time": startS,
+    restarts: 12,
+    uptime: 9000,
+  });
+});
+
 test("beliefs can be reconstructed for an earlier time", () => {
   const { clock, ledger, lives, recall } = memoryOf([]);
   const nowS = Number(clock.nowNs() / s);
