@@ -3,7 +3,6 @@
  * postcard or a chau, and any may hold a tease that was left while this nara was away.
  */
 
-import { detach } from "../../base/listeners.ts";
 import { retry, sleep, waitAtMost } from "../../base/retry.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { maxReplyDelayMs } from "../presence/howdy-responder.ts";
@@ -23,7 +22,7 @@ interface OwnInteractionsDeps {
 /** Retries until a neighbour has responded. */
 const backoff = { firstMs: 5000, maxMs: 60_000 };
 const maxPeers = 12;
-/** How long a page waits for the hubs before it asks the others, and how long after the hubs' response. */
+/** How long a page waits for the hubs before it asks the others. */
 const hubTimeoutMs = 10_000;
 /**
  * How long to wait on the plaza for the first response, and then for the rest. Later responses are
@@ -71,17 +70,9 @@ export function createOwnInteractions({ nara, peers, feeds, go, plaza }: OwnInte
     fetchOwnNews,
     /** Resolves when this nara knows its own clout. Retries until a neighbour has responded. */
     async fetchOwnClout(): Promise<void> {
-      const [howdysArrived, hubsEnded] = [sleep(nara, maxReplyDelayMs), feeds.want("own")];
-      await Promise.race([howdysArrived, hubsEnded]);
-      if (peers.primary() !== undefined) {
-        await waitAtMost(nara, hubTimeoutMs, hubsEnded);
-        if (feeds.hasEnded("own"))
-          return detach(
-            sleep(nara, hubTimeoutMs).then(() => fetchOwnNews()),
-            nara.log,
-          );
-      }
-      await howdysArrived;
+      // The neighbours introduce themselves while the hubs supply the keys and most of the events.
+      await sleep(nara, maxReplyDelayMs);
+      if (peers.primary() !== undefined) await waitAtMost(nara, hubTimeoutMs, feeds.want("own"));
       // A nara that relies on bootstrap peers waits for its mesh connection instead of using the plaza.
       const hasNoMesh = () =>
         peers.ranked().length === 0 && nara.trust.policy().fetchesWholeHistory;
