@@ -60,7 +60,7 @@ const OwnClout = () => {
         {view.clout ? formatPoints(view.clout.points) : "…"}
       </span>{" "}
       <span class="clout-notes">
-        <span>{mark() ?? whoseOpinion()}</span>{" "}
+        <span class="clout-source">{mark() ?? whoseOpinion()}</span>{" "}
         <Show when={note()}>
           {(text) => (
             <span class="clout-cause">
