@@ -136,8 +136,9 @@ async function expectToWithstand(...attacks: readonly Attack[]): Promise<void> {
   };
   const passAndCheck = async (minutes: number): Promise<void> => {
     await scene.pass(minutes, attack);
-    // After a crash, a report that alice is absent is true, and ends her grace period early.
-    scene.expectTrueHistory(attacks.includes(forgeReports) ? 0 : afterCrashS.min);
+    // After a crash, a report that alice is absent ends her uptime as early as her last message.
+    const graceS = attacks.includes(forgeReports) ? afterCrashS.max : 0;
+    scene.expectTrueHistory(afterCrashS.min - graceS);
   };
   await passAndCheck(11);
   scene.leave();

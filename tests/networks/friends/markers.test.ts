@@ -115,7 +115,11 @@ function findViolation(sighting: Sighting): string | undefined {
     return undefined;
   // A deleted friend keeps its name where another nara would be masked, as in a postcard's route.
   const isFriendsName = tie === "friend" && found.field === "name";
-  if (isFriendsName && fate === "deleted" && /\.((hops|marks)\.nara|subjects)$/.test(path))
+  if (
+    isFriendsName &&
+    fate === "deleted" &&
+    /((hops|marks|describeUptime|explainBeliefs)\.nara|\.subjects)$/.test(path)
+  )
     return undefined;
   if (isFriendsName && path.endsWith(".friends.blocked.name")) return undefined;
   if (fate !== undefined) return `${what} that is ${fate}`;

@@ -144,7 +144,7 @@ test("no free text of a hidden stranger reaches a page", async () => {
     ["explainBeliefs", await unwrap(ana.explainBeliefs("ana", 0))],
     ["describeUptime", await unwrap(ana.describeUptime("ana"))],
     ["describeMemory", await unwrap(ana.describeMemory(null))],
-    ["describeLife", await unwrap(ana.describeLife("ana"))],
+    ["describeLife", await during(unwrap(ana.describeLife("ana")))],
     ["listDistances", await unwrap(ana.listDistances())],
     ["describeLife", await during(unwrap(ana.describeLife(stranger)))],
     ["listClout", await unwrap(ana.listClout())],

@@ -128,18 +128,20 @@ test("the liaisons after each restart of the relay repeat no report", async () =
   await visited.start();
   const pages = await openPages(visited, 6);
   const restarts = 3;
+  const countReports = () =>
+    pages.flatMap(({ name }) => changesInGoLedgers(visited, name)[0] ?? []).length;
+  let arrivalCount: number | undefined;
   for (let restart = 0; restart < restarts; restart++) {
     await visited.clock.pass({ minutes: 4 });
+    arrivalCount ??= countReports();
     await visited.stop();
     for (const page of pages) publishLastWill(visited, page);
     await visited.clock.pass({ seconds: 30 });
     await visited.start();
   }
   await visited.clock.pass({ minutes: 5 });
-  const changeCount = pages.length * (1 + 2 * restarts);
-  const reportCount = pages.flatMap(
-    ({ name }) => changesInGoLedgers(visited, name)[0] ?? [],
-  ).length;
+  const changeCount = pages.length * 2 * restarts;
+  const reportCount = countReports() - arrivalCount!;
   expect(reportCount).toBeGreaterThanOrEqual(changeCount);
   // A liaison also refutes its own last will.
   expect(reportCount).toBeLessThanOrEqual(changeCount + 2 * restarts);
