@@ -14,6 +14,7 @@ import { storeSoul } from "../../tests/e2e/support/souls.ts";
 import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
 import { formatValue, median, printMeasurement } from "../support/report.ts";
+import { waitUntil } from "../support/wait-until.ts";
 import { type WeekOldVillage, writeWeekOldVillage } from "../support/week-old-village.ts";
 import { openLink, slowSpeed } from "./slow-link.ts";
 import { endWorkers, markStages, timeOfStage } from "./stages.ts";
@@ -97,7 +98,7 @@ async function measureBuild(
   { regular, residents }: WeekOldVillage,
   runs: number,
 ): Promise<Return[]> {
-  const server = await startBuiltServer(["--data-dir", dataDir], [], checkout);
+  const server = await startBuiltServer(["--data-dir", dataDir, "--verbose"], [], checkout);
   // Residents that have just started are slow to greet.
   const settled = sleep(1000 * newlyStartedS);
   const link = await openLink(server.port, { ...slowSpeed, bitsPerS: Number.POSITIVE_INFINITY });
@@ -122,6 +123,7 @@ async function measureBuild(
       hill: residents.map(({ name }) => `.hill > [data-nara="${name}"]`).join(),
       ladder: ".clout .ladder",
     });
+    await waitUntil("all residents are restored", () => /restored \d+ summ/.test(server.output()));
     // The previous visit fills the caches.
     const previous = await profile.newPage();
     await storeSoul(previous, link.url, { soul: regular.soulText, name: regular.name });

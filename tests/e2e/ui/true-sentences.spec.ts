@@ -73,8 +73,9 @@ test("a resident that the nara has known for days is not called a new acquaintan
 test("the timeline accounts for the uptime that it does not show", async ({ page }) => {
   await pretend(page, { uptimeMs: 3 * 3_600_000, restarts: 0 });
   await visitAfterBirth(page, server.url);
-  const resident = await page.locator(".hill > li").first().getAttribute("data-nara");
-  await openView(page, `/network?nara=${resident}`);
+  // The naras of earlier tests may be sleeping on the hill.
+  const residents = page.locator(".hill > li:not(:has(.person))");
+  await openView(page, `/network?nara=${await residents.first().getAttribute("data-nara")}`);
   await expect(page.getByRole("dialog")).toContainText(/Another \d h.* of uptime/);
 });
 
