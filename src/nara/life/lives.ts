@@ -75,8 +75,11 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
    * life. This reads a cached value, so it is much faster than `lifeOf`.
    */
   onlineMinutesOf(name: string): number;
-  /** Returns the days between a nara's start and its last sighting, from the same cache. */
-  daysKnownOf(name: string): number;
+  /**
+   * Returns the days from a nara's start to its last sighting, or to `atS` if that is earlier. It
+   * reads the same cache.
+   */
+  daysKnownOf(name: string, atS?: number): number;
   /**
    * Returns the time of the latest proven checkpoint about a nara in Unix seconds, even if the
    * ledger has evicted it. 0 means never.
@@ -160,9 +163,10 @@ export function createLives(deps: LivesDeps): Lives {
     lifeOf: (name) => lifeFrom(foldNow(name)),
     summaryOf: (name) => foldNow(name).summary,
     onlineMinutesOf: (name) => Math.floor(creditedMsOf(find(name)?.folded ?? unknownLife) / 60_000),
-    daysKnownOf(name) {
+    daysKnownOf(name, atS = Number.POSITIVE_INFINITY) {
       const { startMs, lastSeenMs } = find(name)?.folded ?? unknownLife;
-      return startMs > 0 ? Math.max(0, (lastSeenMs - startMs) / 1000 / dayS) : 0;
+      const untilMs = Math.min(lastSeenMs, atS * 1000);
+      return startMs > 0 ? Math.max(0, (untilMs - startMs) / 1000 / dayS) : 0;
     },
     lastCheckpointSOf: (name) => recordOf(name).lastCheckpointS,
     has: (name) => find(name) !== undefined,

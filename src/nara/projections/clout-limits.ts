@@ -34,8 +34,11 @@ export type CloutSource = "trusted" | "own" | "strangers";
 export interface CloutTrust {
   /** Returns whether what a nara signs counts without limits. This nara is no exception. */
   isBelievedInFull(name: string): boolean;
-  /** Returns the limits that a giver applies to a nara's clout (trust/clout-allowance.ts). */
-  cloutLimitsOf(name: string, giver: Personality): CloutLimits;
+  /**
+   * Returns the limits that a giver applies to a nara's clout (trust/clout-allowance.ts), now or at
+   * the earlier time `atS`.
+   */
+  cloutLimitsOf(name: string, giver: Personality, atS?: number): CloutLimits;
 }
 
 /** The signer of an event and, for a service such as storing a stash, the nara that requested it. */

@@ -44,7 +44,14 @@ export interface Clout {
   /** Returns the score of one nara, or 0 if no event affects it. */
   scoreOf(name: string, nowS: number): number;
   /** Returns the terms whose sum is a nara's score, without reading the ledger. */
-  termsOf(name: string, nowS: number): readonly LimitedTerm<CloutGroup & CloutTerm>[];
+  termsOf(name: string, nowS: number): CloutTerms;
+  /** Returns the clout at an earlier time: from the events up to it, and with the limits of then. */
+  asOf(atS: number): PastClout;
+  /**
+   * Returns the terms of `asOf` as a function of the time. It groups the nara's events only once,
+   * and does not follow later changes.
+   */
+  replayOf(name: string): (atS: number) => CloutTerms;
   /**
    * Returns the nara that an event credits, and the points before any limit. Returns undefined if
    * the event does not affect clout.
@@ -57,7 +64,17 @@ export interface Clout {
   /** Returns the source of the events that a nara signs in its own favour. */
   ownSourceOf(name: string): CloutSource;
   /** Returns the limits on a nara's clout in the eyes of `giver`, by default this nara. */
-  limitsOf(name: string, giver?: Personality): CloutLimits;
+  limitsOf(name: string, giver?: Personality, atS?: number): CloutLimits;
+}
+
+export type CloutTerms = readonly LimitedTerm<CloutGroup & CloutTerm>[];
+
+/** The clout at one moment, as far as the ledger still holds its events. */
+export interface PastClout {
+  /** Returns the score of every nara that had one, by name. */
+  scores(): ReadonlyMap<string, number>;
+  scoreOf(name: string): number;
+  termsOf(name: string): CloutTerms;
 }
 
 /** The fields of a social event that determine its weight. */
@@ -80,6 +97,8 @@ interface WeightClass extends TypeAndReason {
   readonly weight: number;
   readonly factor: number;
 }
+
+type WeighedGroup = readonly [WeightClass, CloutGroup];
 
 /** The timestamps of the events that differ in nothing else. */
 interface Series extends EventParties {
@@ -150,11 +169,11 @@ export function createClout(
     isFading: forgets(sightingIn(event)),
   });
 
-  const limitsOf: Clout["limitsOf"] = (name, traits = personality) =>
-    trust.cloutLimitsOf(name, traits);
+  const limitsOf: Clout["limitsOf"] = (name, traits = personality, atS) =>
+    trust.cloutLimitsOf(name, traits, atS);
 
-  const termsOf: Clout["termsOf"] = (name, nowS) => {
-    // Merging the signers of each source leaves few terms, however many keys have signed.
+  /** Merging the signers of each source leaves few groups, however many keys have signed. */
+  const groupsOf = (name: string) => {
     const merged = new Map<WeightClass, Map<string, CloutGroup & { timesS: number[] }>>();
     for (const series of seriesOf(tallies.get(name) ?? createTally())) {
       const { type, reason } = series.weightClass;
@@ -164,13 +183,44 @@ export function createClout(
       const { timesS } = getOrCreate(groups, isFading ? `fading ${source}` : source, create);
       for (const atS of series.seconds.items()) timesS.push(atS);
     }
-    const terms = [...merged].flatMap(([weightClass, groups]) =>
-      [...groups.values()].map((group) => ({
-        ...group,
-        points: pointsOf(weightClass, group, nowS),
-      })),
+    return [...merged].flatMap(([weightClass, groups]) =>
+      [...groups.values()].map((group): WeighedGroup => [weightClass, group]),
     );
-    return applyLimits(terms, limitsOf(name));
+  };
+
+  const weigh = (groups: readonly WeighedGroup[], atS: number, limits: CloutLimits): CloutTerms =>
+    applyLimits(
+      groups.map(([weightClass, group]) => ({
+        ...group,
+        points: pointsOf(weightClass, group, atS),
+      })),
+      limits,
+    );
+
+  const termsOf: Clout["termsOf"] = (name, nowS) => weigh(groupsOf(name), nowS, limitsOf(name));
+
+  const asOf: Clout["asOf"] = (atS) => {
+    const termsThen: PastClout["termsOf"] = (name) => replayOf(name)(atS);
+    return {
+      scores() {
+        const all = [...tallies.keys()].map((name) => [name, termsThen(name)] as const);
+        const rated = all.filter(([, terms]) => terms.length > 0);
+        return new Map(rated.map(([name, terms]) => [name, sumPoints(terms)]));
+      },
+      scoreOf: (name) => sumPoints(termsThen(name)),
+      termsOf: termsThen,
+    };
+  };
+
+  const replayOf: Clout["replayOf"] = (name) => {
+    const groups = groupsOf(name);
+    return (atS) => {
+      const earlier = groups.flatMap(([weightClass, group]): WeighedGroup[] => {
+        const timesS = group.timesS.filter((timeS) => timeS <= atS);
+        return timesS.length > 0 ? [[weightClass, { ...group, timesS }]] : [];
+      });
+      return weigh(earlier, atS, limitsOf(name, personality, atS));
+    };
   };
 
   const scoreOf: Clout["scoreOf"] = (name, nowS) => sumPoints(termsOf(name, nowS));
@@ -201,6 +251,8 @@ export function createClout(
     scores: (nowS) => new Map([...tallies.keys()].map((name) => [name, scoreOf(name, nowS)])),
     scoreOf,
     termsOf,
+    asOf,
+    replayOf,
     timingOf,
     contributionOf(event, nowS) {
       const change = changeBy(event);

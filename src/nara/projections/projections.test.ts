@@ -4,7 +4,9 @@ import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { unlimited } from "../testing/unlimited-clout.ts";
-import type { CloutGiver } from "./clout.ts";
+import { limitsFor } from "../trust/clout-allowance.ts";
+import { type CloutGiver, createClout, type Forgets } from "./clout.ts";
+import type { CloutTrust } from "./clout-limits.ts";
 import { createProjections, type Projections } from "./projections.ts";
 
 const giver: CloutGiver = {
@@ -71,6 +73,33 @@ test("after any history, incrementally updated projections equal a rebuild from 
       expect(snapshot(incremental)).toEqual(snapshot(empty));
     }),
     { numRuns: 300 },
+  );
+});
+
+test("the clout at any moment equals a rebuild from the events up to it, with the limits of then", () => {
+  /** Everybody but alice is limited, by an allowance that grows quickly. */
+  const trustAt = (clockS: number): CloutTrust => ({
+    isBelievedInFull: (name) => name === "alice",
+    cloutLimitsOf: (_, traits, atS = clockS) => limitsFor(traits, atS / 1000),
+  });
+  const forgets: Forgets = ({ seen }) => seen.includes("carol");
+  const build = (events: readonly SyncEvent[], clockS: number) => {
+    const clout = createClout(giver, trustAt(clockS), forgets);
+    for (const event of events) clout.add(event);
+    return clout;
+  };
+  const history = fc.array(anySocial, { maxLength: 120, size: "max" });
+  fc.assert(
+    fc.property(history, fc.integer({ min: 0, max: nowS }), (events, atS) => {
+      const past = build(events, nowS).asOf(atS);
+      const earlier = events.filter(({ tsNs }) => tsNs <= BigInt(atS) * 1_000_000_000n);
+      const rebuilt = build(earlier, atS).scores(atS);
+      expect([...past.scores().keys()].sort()).toEqual([...rebuilt.keys()].sort());
+      for (const name of names) {
+        expect(past.scoreOf(name)).toBeCloseTo(rebuilt.get(name) ?? 0, 9);
+        expect(past.scores().get(name) ?? 0).toBe(past.scoreOf(name));
+      }
+    }),
   );
 });
 

@@ -163,7 +163,7 @@ export interface TrustDeps {
   /** See `MeshTransport`. */
   readonly mayBeVisitor?: ((name: string) => boolean) | undefined;
   onlineMinutesOf(name: string): number;
-  daysKnownOf(name: string): number;
+  daysKnownOf(name: string, atS?: number): number;
 }
 
 const minutesToStay = 10;
@@ -218,7 +218,7 @@ export function createTrust({
       const { publicKey, isBelievedInFull = false } = recommended.get(name) ?? {};
       return isBelievedInFull && publicKey === keyring.keyOf(name);
     },
-    cloutLimitsOf: (name, giver) => limitsFor(giver, daysKnownOf(name)),
+    cloutLimitsOf: (name, giver, atS) => limitsFor(giver, daysKnownOf(name, atS)),
     mostTrustedFirst: (a, b) =>
       trustTiers.indexOf(tierOf(b)) - trustTiers.indexOf(tierOf(a)) ||
       onlineMinutesOf(b) - onlineMinutesOf(a),
