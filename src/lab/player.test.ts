@@ -119,3 +119,12 @@ test("the command line replays a link of another build, with a warning", async (
   expect(await replay(await linkWith({}), 1, print)).toBe(1);
   expect(await replay("https://example.org/lab/", 1, print)).toBe(2);
 });
+
+test("repeating the last action is no error, unlike another action that is not possible", async () => {
+  const { player, after } = createTestPlayer();
+  await after(player.start(setup), isPlaying);
+  const results = await Promise.all([player.act(crash), player.act(crash)]);
+  expect(results.map((result) => result.ok)).toEqual([true, true]);
+  expect(await player.act({ type: "stop", nara: "pax" })).toEqual(err("notApplicable"));
+  expect((await after(player.pause())).script.actions).toHaveLength(1);
+});

@@ -11,7 +11,13 @@ import { clamp } from "../nara/base/clamp.ts";
 import type { Clock } from "../nara/base/ports.ts";
 import { err, errorMessage, ok } from "../nara/base/result.ts";
 import type { LabFrame, Playback, PlayerApi } from "./contract/player-api.ts";
-import { type CastName, eventActions, type LabScript, labLimits } from "./contract/script.ts";
+import {
+  type CastName,
+  eventActions,
+  type LabAction,
+  type LabScript,
+  labLimits,
+} from "./contract/script.ts";
 import type { LabFocus, SentMessage } from "./contract/snapshot.ts";
 import { experiments } from "./experiments/experiments.ts";
 import { createInspection } from "./inspection.ts";
@@ -231,9 +237,12 @@ export function createPlayer({ clock, build, onFrame, onError }: PlayerDeps): Pl
     act: command(async (action) => {
       if (playback.state === "replaying") return err("replaying" as const);
       if (playback.state === "failed") return err("notApplicable" as const);
-      const { run, record } = loaded();
+      const { run, record, moment } = loaded();
       const guide = run().guide();
       const result = await record(action);
+      // The page may send an action again before a frame has shown its effect.
+      if (!result.ok && result.error === "notApplicable" && endsWith(moment().script, action))
+        return ok(undefined);
       if (result.ok && eventActions.includes(action.type)) focus = { ...focus, event: undefined };
       if (result.ok && action.type === "chaos") {
         focus = { event: null };
@@ -266,6 +275,9 @@ export function createPlayer({ clock, build, onFrame, onError }: PlayerDeps): Pl
     }),
   };
 }
+
+const endsWith = ({ actions }: LabScript, action: LabAction): boolean =>
+  JSON.stringify(actions.at(-1)?.action) === JSON.stringify(action);
 
 /** Returns a trigger for `task`. Any number of calls while the task runs make it run once more. */
 function coalesce(task: () => Promise<void>, onError: (error: unknown) => void): () => void {

@@ -24,7 +24,10 @@ export interface PlayerApi {
   setSpeed(speed: number): Promise<void>;
   /** Starts to move to a time up to `endMs`. Going back replays the run from its start. */
   seek(toMs: number): Promise<void>;
-  /** Performs an action now, and discards the actions that lay in the future. */
+  /**
+   * Performs an action now, and discards the actions that lay in the future. Repeating the last
+   * action while its effect lasts does nothing.
+   */
   act(action: LabAction): Promise<Result<void, LabActionError>>;
   /** Changes the given parts of the focus. */
   focus(change: LabFocus): Promise<void>;

@@ -18,7 +18,7 @@ const naraCounts = cast.map((_, index) => index + 1).filter((count) => count >= 
 
 export function ExperimentsPanel() {
   const lab = useLab();
-  const { frame, player } = lab;
+  const { frame } = lab;
   const { experiments: texts, stories } = lab.texts;
   /** On a narrow screen, the other entries are collapsed to leave room for the map. */
   const [isExpanded, setExpanded] = createSignal(false);
@@ -30,7 +30,7 @@ export function ExperimentsPanel() {
   const position = () => entries.indexOf(frame.guide?.experiment);
   const start = (id: ExperimentId | undefined): void => {
     const seed = Math.floor(Math.random() * 2 ** 32);
-    void (id ? player.startExperiment(id) : player.start({ seed, naraCount: naraCount() }));
+    lab.start(id ?? { seed, naraCount: naraCount() });
     setExpanded(false);
     mainButton.focus();
   };

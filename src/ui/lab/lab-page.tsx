@@ -40,7 +40,7 @@ export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: 
   const session = createLabSession(props.texts);
   const otherLanguages = (Object.keys(languages) as Language[]).filter((code) => code !== language);
   return (
-    <div class="lab">
+    <div class="lab" on:click={{ capture: true, handleEvent: ignoreSecondClick }}>
       <header>
         <h1>{texts.title}</h1>
         <p class="soft">{texts.tagline}</p>
@@ -154,6 +154,17 @@ const Panels = () => {
     </main>
   );
 };
+
+/**
+ * Makes a double click act once. After the first click, the button may mean the opposite, or another
+ * may be in its place. Buttons that are meant to be pressed in a row have `data-repeats`.
+ */
+function ignoreSecondClick(event: MouseEvent): void {
+  const button = (event.target as Element).closest("button:not([data-repeats], .dashboard *)");
+  if (event.detail !== 2 || button === null) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
 
 const area = (name: string, Content: Component) => (
   <div data-area={name}>

@@ -42,10 +42,25 @@ export function createLabSession(texts: LabTexts): LabSession {
     },
     onError: (detail) => setNotice({ type: "workerFailed", detail }),
   });
+
+  /** The URL that the session has last opened or written. */
+  let address = location.href;
+  /** Removes a link from the URL once the run has left it, or a reload would return to it. */
+  const leaveLink = (): void => {
+    if (location.hash === "") return;
+    address = location.href.replace(/#.*/, "");
+    history.replaceState(history.state, "", address);
+  };
+  const start: LabContext["start"] = (run) => {
+    setNotice(undefined);
+    void (typeof run === "string" ? player.startExperiment(run) : player.start(run));
+    leaveLink();
+  };
   const act: LabContext["act"] = async (action) => {
     setNotice(undefined);
     const result = await player.act(action);
-    if (!result.ok) setNotice({ type: result.error });
+    if (result.ok) leaveLink();
+    else setNotice({ type: result.error });
   };
 
   // A nara can refuse a command much later, and on a phone, the journal is out of sight.
@@ -58,8 +73,6 @@ export function createLabSession(texts: LabTexts): LabSession {
     previous = frame;
   });
 
-  /** The URL that the session has last opened or written. */
-  let address = location.href;
   const completed = createCompletedExperiments(() =>
     state.frame?.guide?.phase === "finished" ? state.frame.guide.experiment : undefined,
   );
@@ -113,7 +126,15 @@ export function createLabSession(texts: LabTexts): LabSession {
   return {
     lab: createMemo(
       () =>
-        state.frame && { frame: state.frame, onFrame: frames.add, player, act, completed, texts },
+        state.frame && {
+          frame: state.frame,
+          onFrame: frames.add,
+          player,
+          start,
+          act,
+          completed,
+          texts,
+        },
     ),
     notice,
     dismissNotice: () => setNotice(undefined),

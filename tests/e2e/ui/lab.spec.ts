@@ -1,6 +1,6 @@
 /** The lab without a server (docs/how-to/hosting.md). */
 import { expect } from "@playwright/test";
-import { finishFirstExperiment } from "../support/lab-page.ts";
+import { buttonIn, finishFirstExperiment, readyStepButton } from "../support/lab-page.ts";
 import { startStaticHost } from "../support/static-host.ts";
 import { test } from "../support/test.ts";
 
@@ -31,5 +31,36 @@ test("an experiment runs under a subpath of a file server, without connections, 
   expect(await context.cookies()).toEqual([]);
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
   await expect(page.evaluate(() => fetch("."))).rejects.toThrow("Failed to fetch");
+  host.stop();
+});
+
+test("a double click acts once, and the URL holds a link only until the run changes", async ({
+  page,
+}) => {
+  const host = await startStaticHost("dist/page/lab", "/lab/");
+  const copyLink = async (): Promise<void> => {
+    await buttonIn(page, /^Copy link/).click();
+    await expect(page).toHaveURL(/#/);
+  };
+  await page.goto(host.url);
+  await buttonIn(page, "Unfollow").waitFor();
+  await buttonIn(page, "Pause").click();
+  await copyLink();
+  // The button has become "Heal" by the second click.
+  await buttonIn(page, "Split").click();
+  await buttonIn(page, "Heal").waitFor();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await expect(page).toHaveURL(host.url);
+  await copyLink();
+  await expect(page.locator(".lab-slider i")).toHaveCount(1);
+
+  await buttonIn(page, "Start the first experiment").dblclick();
+  await expect(page).toHaveURL(host.url);
+  await page.locator(readyStepButton).dblclick();
+  await expect(page.locator(readyStepButton)).toBeHidden();
+  await expect(page.getByRole("alert")).toBeEmpty();
+  await page.reload();
+  await buttonIn(page, "Split").waitFor();
   host.stop();
 });

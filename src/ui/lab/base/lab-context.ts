@@ -1,7 +1,7 @@
 /** Gives the lab's components the latest frame, the player and the lab's texts. */
 import { createContext, useContext } from "solid-js";
 import type { LabFrame, PlayerApi } from "../../../lab/contract/player-api.ts";
-import type { ExperimentId, LabAction } from "../../../lab/contract/script.ts";
+import type { ExperimentId, LabAction, LabScript } from "../../../lab/contract/script.ts";
 import type * as english from "../../../locales/en/lab/index.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 
@@ -15,6 +15,8 @@ export interface LabContext {
   readonly player: PlayerApi;
   /** Performs an action, and tells the user if it is refused. */
   act(action: LabAction): void;
+  /** Replaces the run with an experiment, or with free play. */
+  start(run: ExperimentId | Pick<LabScript, "seed" | "naraCount">): void;
   /** Returns the experiments that the user has finished. */
   completed(): readonly ExperimentId[];
   readonly texts: LabTexts;

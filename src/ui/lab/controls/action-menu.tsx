@@ -16,6 +16,7 @@ export const ActionButton = (props: {
       type="button"
       title={wording().help}
       aria-disabled={props.isDisabled}
+      bool:data-repeats={props.action.type === "add"}
       onClick={() => props.isDisabled || act(props.action)}
     >
       {wording().label}

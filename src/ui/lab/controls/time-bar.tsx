@@ -30,7 +30,7 @@ export const TimeBar = () => {
       <button type="button" class="primary" onClick={toggle}>
         {isMoving() ? texts.pause : texts.play}
       </button>
-      <button type="button" title={texts.stepHelp} onClick={() => void player.step()}>
+      <button type="button" title={texts.stepHelp} data-repeats onClick={() => void player.step()}>
         {texts.step}
       </button>
       <select
