@@ -81,6 +81,7 @@ export function createNewspaperPublisher(
       return;
     }
     own.noteAnnouncement();
+    if (nara.plaza.isOpen()) own.updateAura();
     const status = { ...own.status(), observations: null };
     publishedBadges = ageBadgesIn(status.flair);
     const statusText = newspaperStatusText(status);

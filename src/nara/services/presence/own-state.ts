@@ -97,7 +97,10 @@ export interface OwnState {
    * Decays the buzz for the time elapsed since the last call, and recomputes the published value.
    */
   reduceBuzz(): void;
+  /** Returns the aura that the neighbours know, so that its owner sees the same colours as they do. */
   aura(): Aura;
+  /** Tints the aura by the current uptime. Call it only for a newspaper that goes out. */
+  updateAura(): void;
   flair(): string;
   /** Returns the trend that this nara follows. */
   trend(): Trend;
@@ -156,13 +159,14 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   const barrios = createBarrioCache(clock, nara.projections.roundTrips);
   const ownBarrio = (): Barrio =>
     barrios.current()({ name: identity.name, coordinate: sources.coordinates() });
-  const aura = (): Aura =>
+  const currentAura = (): Aura =>
     auraOf({
       soulText: identity.soulText,
       name: identity.name,
       personality: identity.personality,
       uptimeS: Math.max(0, announcedAtS - runStartS),
     });
+  let aura = currentAura();
   /**
    * Returns this nara's life, from which its flair gets the badges for the oldest and youngest
    * nara. If the start time of any online neighbour is unknown, ages cannot be compared, so the
@@ -238,7 +242,10 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       }));
       statusBuzz = publishedBuzz(buzzCount, statusBuzz, peers);
     },
-    aura,
+    aura: () => aura,
+    updateAura(): void {
+      aura = currentAura();
+    },
     flair,
     trend: (): Trend => sources.trend(),
     barrio: ownBarrio,
@@ -270,7 +277,7 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       trend: sources.trend().name,
       trendEmoji: sources.trend().emoji,
       personality: identity.personality,
-      aura: aura(),
+      aura,
       version: wireVersion,
       publicKey: nara.me.publicKey,
       id: identity.id,
