@@ -19,7 +19,7 @@ export {
   minAbsenceMs,
 } from "../nara/base/limits.ts";
 export { maxBootstrapPeers } from "../nara/base/ports.ts";
-export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
+export { postcardLimit } from "../nara/codec/written-text.ts";
 export { stamps } from "../nara/events/gestures.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { type MemoryTier, memoryTiers } from "../nara/ledger/eviction-tiers.ts";

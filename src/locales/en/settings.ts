@@ -169,6 +169,7 @@ export const sync = {
 /** Starting over under a new name, and restoring a nara that was replaced. */
 export const name = {
   tooLong: (max: number) => `Use ${max} characters or fewer.`,
+  blank: "Use at least one visible character.",
   badName: {
     empty: "Enter a name.",
     capitals: "Use lowercase letters, numbers and hyphens.",

@@ -157,6 +157,7 @@ export const sync: typeof english.sync = {
 
 export const name: typeof english.name = {
   tooLong: (max) => `Usa ${max} caracteres como máximo.`,
+  blank: "Usa al menos un carácter visible.",
   badName: {
     empty: "Escribe un nombre.",
     capitals: "Usa minúsculas, números y guiones.",

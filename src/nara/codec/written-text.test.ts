@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { expect, onTestFinished, test, vi } from "vitest";
 import {
   charactersOf,
@@ -6,6 +7,7 @@ import {
   cutText,
   excessCharacters,
   hasWords,
+  validateNickname,
 } from "./written-text.ts";
 
 test("words are found in any order and case, with or without accents", () => {
@@ -86,4 +88,26 @@ test("the segmenter, whose cost can be quadratic, never gets a long text", () =>
   onTestFinished(() => segment.mockRestore());
   expect(excessCharacters("a".repeat(4000), { characters: 1000, bytes: 8000 })).toBe(3000);
   expect(Math.max(...segment.mock.calls.map(([text]) => text.length))).toBeLessThan(200);
+});
+
+test("a nickname is refused exactly if it would be dropped or lose a visible character", () => {
+  const [visible, invisible] = [
+    ["a", "語", "👩‍🚀"],
+    ["\u200b", "\u202e", "\0"],
+  ];
+  const parts = fc.array(fc.constantFrom(...visible, ...invisible, " "), {
+    maxLength: 90,
+    size: "max",
+  });
+  const countVisible = (all: readonly string[]) =>
+    all.filter((part) => visible.includes(part)).length;
+  fc.assert(
+    fc.property(parts, (typed) => {
+      const [text, count] = [typed.join(""), countVisible(typed)];
+      const isCut = countVisible(charactersOf(cleanNickname(text))) < count;
+      const isDropped = text !== "" && count === 0;
+      expect(validateNickname(text)).toBe(isDropped ? "blank" : isCut ? "long" : undefined);
+    }),
+    { seed: 1, numRuns: 300, examples: [[[]], [[" ", "\u200b"]]] },
+  );
 });

@@ -95,3 +95,54 @@ test("the plant and the hat are explained only when the user taps them", async (
   await nara.locator(".accessory").click();
   await expect(hint).toContainText("trend");
 });
+
+test("every form refuses a long or blank nickname, in the same words", async ({ browser }) => {
+  const [page, guest] = [await newPhone(browser), await newPhone(browser)];
+  const expectRefusals = async (on: Page, label: string): Promise<void> => {
+    for (const [typed, message] of [
+      ["a".repeat(33), "Use 32 characters or fewer."],
+      [" \u200b ", "Use at least one visible character."],
+    ] as const) {
+      await on.getByLabel(label).fill(typed);
+      await on.getByLabel(label).press("Enter");
+      await expect(on.getByLabel(label)).toHaveAccessibleDescription(message);
+    }
+  };
+  await visitAfterBirth(page, server.url);
+  const question = "What should the neighbours call your nara?";
+  await expectRefusals(page, question);
+  await openView(page, "/settings");
+  await expectRefusals(page, "Your nara's nickname");
+  await openView(page, "/invite");
+  await expectRefusals(page, "Your nara's nickname");
+  await guest.goto(await page.locator("input[readonly]").inputValue());
+  await guest.getByRole("button", { name: "Accept" }).waitFor();
+  await expectRefusals(guest, "Your nara's nickname");
+
+  await page.goto(server.url);
+  await page.getByLabel(question).fill("👨‍👩‍👧‍👦".repeat(32));
+  await page.getByLabel(question).press("Enter");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("👨‍👩‍👧‍👦".repeat(32));
+});
+
+test("Home and the profile name the same colours when the aura drifts", async ({ browser }) => {
+  const page = await newPhone(browser);
+  const name = await visitAfterBirth(page, server.url);
+  await openView(page, `/nara/${name}`);
+  await page.getByRole("dialog").locator(".aura-card").waitFor();
+  await page.evaluate(() => {
+    const data = Object.getOwnPropertyDescriptor(MessageEvent.prototype, "data")!;
+    Object.defineProperty(MessageEvent.prototype, "data", {
+      get() {
+        const message = data.get!.call(this);
+        if (message?.delta?.me)
+          message.delta.me.aura = { primary: "#3aa0d8", secondary: "#8a5cf0" };
+        return message;
+      },
+    });
+  });
+  await sendCommand(page, "setPreferences", [{ nickname: "Ana" }]);
+  await expect(page.locator(".aura-card .fact-value")).toHaveText(
+    Array(2).fill("azure and violet"),
+  );
+});

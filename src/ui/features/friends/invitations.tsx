@@ -12,6 +12,7 @@ import { createSettingChanges, Fold, TextField } from "../../components/controls
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import { useNicknameError } from "../../components/nickname.ts";
 import { CopyButton, ShareLink } from "../../components/share.tsx";
 import { isServerBusy } from "../../connection/connection-status.ts";
 import { subjectOf } from "../../contacts/friend-names.ts";
@@ -46,13 +47,14 @@ export const Invite = () => {
   const settings = useTexts("settings");
   const naming = createSettingChanges();
   const [nickname, setNickname] = createSignal("");
+  const nicknameError = useNicknameError(nickname);
   /**
    * Saves the nickname on every keystroke, because the invitation link contains the nickname and
    * may be shared at any moment.
    */
   const changeNickname = (typed: string): void => {
     setNickname(typed);
-    void naming.setPreferences({ nickname: typed });
+    void naming.setPreferences({ nickname: nicknameError() ? "" : typed });
   };
   const links = () => view.friends.invitations.filter(({ askedKey }) => askedKey === undefined);
   // The shown invitation is identified by its expiry time, because its code changes with the
@@ -106,6 +108,7 @@ export const Invite = () => {
           hint={texts.nicknameHint}
           value={nickname()}
           onInput={changeNickname}
+          error={nicknameError()}
         />
         <Feedback feedback={naming.feedback} />
       </Show>
@@ -236,6 +239,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
   const naming = createSettingChanges();
   const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");
+  const nicknameError = useNicknameError(nickname);
   /**
    * The user can accept only while connected, because only the server can tell whether the
    * invitation has been withdrawn.
@@ -248,7 +252,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
 
   const accept = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    if (!canAccept() || feedback.busy() || naming.feedback.busy()) return;
+    if (!canAccept() || nicknameError() || feedback.busy() || naming.feedback.busy()) return;
     if (nickname() !== "" && !(await naming.setPreferences({ nickname: nickname() }))) return;
     if (lacksNickname) flags.set("name-asked", true);
     const friend = await feedback.request(
@@ -274,6 +278,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
             hint={texts.nicknameHint}
             value={nickname()}
             onInput={setNickname}
+            error={nicknameError()}
           />
         </Show>
         <button type="submit" class="primary" aria-disabled={feedback.busy() || !canAccept()}>

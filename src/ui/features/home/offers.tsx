@@ -20,6 +20,7 @@ import {
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { Prose } from "../../components/nara-name.tsx";
+import { useNicknameError } from "../../components/nickname.ts";
 import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
@@ -137,6 +138,7 @@ export const NamePrompt = () => {
   // user deletes the nickname.
   createEffect(() => isNamePromptOpen(page) || close());
   const [draft, setDraft] = createSignal<string>();
+  const error = useNicknameError(() => draft() ?? "");
   const isTyping = useNoticeSlot("typing", () => isNamePromptOpen(page) && draft() !== undefined);
   const isAsking = useNoticeSlot("name", () => isNamePromptOpen(page));
   const isShown = (): boolean => isTyping() || isAsking();
@@ -147,6 +149,7 @@ export const NamePrompt = () => {
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
+    if (error()) return;
     const changes = { nickname: draft() ?? "" };
     if ((await feedback.request("setPreferences", [changes])).ok) close();
   };
@@ -162,7 +165,9 @@ export const NamePrompt = () => {
                 onInput={({ currentTarget }) => setDraft(currentTarget.value)}
                 required
                 dir="auto"
-                maxlength="200"
+                maxlength="2000"
+                aria-invalid={error() !== undefined}
+                aria-describedby="own-name-error"
                 autocomplete="nickname"
                 autocapitalize="words"
                 enterkeyhint="done"
@@ -173,6 +178,9 @@ export const NamePrompt = () => {
               </button>
               <LinkButton onClick={close}>{texts.skip}</LinkButton>
             </div>
+            <p id="own-name-error" class="help error" aria-live="polite">
+              {error()}
+            </p>
             <ErrorFeedback feedback={feedback} />
           </form>
         </div>

@@ -3,9 +3,7 @@ import { useSearchParams } from "@solidjs/router";
 import { createEffect, createMemo, createResource, createSignal, For, on, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
-import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
 import { addressOf } from "../../../shared/addresses.ts";
-import { nicknameLimit } from "../../../worker/protocol.ts";
 import { saveBackup } from "../../components/backups.ts";
 import {
   Confirmation,
@@ -19,6 +17,7 @@ import { Face } from "../../components/creature.tsx";
 import { type CommandFeedback, createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
+import { useNicknameError } from "../../components/nickname.ts";
 import { canSync, syncStateOf } from "../../connection/nara-client.ts";
 import { fetchOperatorInfo, findMainOrigin } from "../../connection/operator-info.ts";
 import { blockedName } from "../../contacts/friend-names.ts";
@@ -145,18 +144,17 @@ const MainDomain = (props: { readonly origin: string }) => {
 const Nickname = () => {
   const { client } = usePage();
   const texts = useTexts("settings");
-  const { tooLong } = useTexts("name");
   const { feedback, setPreferences } = createSettingChanges();
   const saved = createMemo(() => client.view.preferences.nickname);
   const [typed, setTyped] = createSignal(saved());
-  const isTooLong = (): boolean => excessCharacters(cleanText(typed()), nicknameLimit) > 0;
+  const error = useNicknameError(typed);
   // Reset the field when the saved nickname changes, for example after another nara has been
   // restored.
   createEffect(on(saved, setTyped));
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     feedback.show("");
-    if (isTooLong() || !(await setPreferences({ nickname: typed() }))) return;
+    if (error() || !(await setPreferences({ nickname: typed() }))) return;
     setTyped(saved());
     feedback.show(client.storage() === "working" ? texts.saved : texts.notSaved);
   };
@@ -170,7 +168,7 @@ const Nickname = () => {
           feedback.show("");
         }}
         hint={texts.nicknameHint}
-        error={isTooLong() ? tooLong(nicknameLimit.characters) : undefined}
+        error={error()}
       >
         <button type="submit">{useTexts("common").save}</button>
       </TextField>
