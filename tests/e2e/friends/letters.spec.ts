@@ -4,6 +4,7 @@ import { newPhone, sendCommand } from "../support/commands.ts";
 import { naraNameOn, navigateTo, openView, timeline } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
+import { boxOf } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "1", "--passive-residents");
 
@@ -82,4 +83,27 @@ test("a friend's challenge has a card, a badge and a row in the inbox, until it 
   await ana.getByRole("button", { name: "Paper" }).click();
   await expect(ana.locator("html")).toHaveAttribute("data-badge", "0");
   await expect(ana.locator(".letter-card")).toHaveCount(0);
+});
+
+test("a letter that is being read keeps its place when a 31st arrives", async ({ browser }) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  await ana.goto(`${server.url}/invite`);
+  await ben.goto(await ana.locator("input[readonly]").inputValue());
+  await ben.getByRole("button", { name: "Accept" }).click();
+  await ben.getByLabel("Your letter").waitFor();
+  const [anaKey, benKey] = [
+    (await sendCommand(ana, "invite", [])).from.key,
+    (await sendCommand(ben, "invite", [])).from.key,
+  ];
+  for (let count = 1; count <= 30; count++)
+    await sendCommand(ben, "writeLetter", [anaKey, `Letter ${count}`]);
+  await expect(ben.locator(".letter").last()).toHaveText(/Letter 30.*Delivered/);
+  const first = ben.getByText("Letter 1", { exact: true });
+  await first.scrollIntoViewIfNeeded();
+  const { y } = await boxOf(first);
+
+  await sendCommand(ana, "writeLetter", [benKey, "Letter 31"]);
+  await ben.getByRole("button", { name: "Tap to open" }).waitFor();
+  await expect(ben.locator(".letter")).toHaveCount(30);
+  expect(Math.abs((await boxOf(first)).y - y)).toBeLessThan(2);
 });

@@ -88,6 +88,10 @@ test("a conversation is paginated from its end, but always includes the first un
     entries: [{ text: "4" }, { game: { outcome: "won" }, score: { won: 1 } }],
     hasEarlier: true,
   });
+  expect(await done(ana.conversationWith(benKey, 2, ids.at(-3)))).toMatchObject({
+    entries: [{ text: "2" }, { text: "3" }, { text: "4" }, { game: { outcome: "won" } }],
+    hasEarlier: true,
+  });
 });
 
 test("a letter that arrives while another is being opened stays unread", async () => {

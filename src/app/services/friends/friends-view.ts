@@ -196,25 +196,29 @@ export function toMessageView(
 
 /**
  * Returns the last `count` letters and games, or more if that is needed to include the first unread
- * letter.
+ * letter and the entry `firstShownId`.
  */
 export function conversationView(
   conversations: Conversations,
   key: string,
   count: number,
+  firstShownId = "",
 ): ConversationView {
   const conversation = conversations.with(key);
-  const { all, unread } = conversation;
+  const { all, byId, unread } = conversation;
   const games = new Map(listGames(conversation).map((record) => [record.lastMove, record]));
   const isLetter = ({ content }: FriendMessage): boolean => content.type === "letter";
-  const [firstUnread] = [...unread].filter(isLetter).sort(compareMessages);
+  const [firstNeeded] = [...unread]
+    .filter(isLetter)
+    .concat(byId.get(firstShownId) ?? [])
+    .sort(compareMessages);
   const entries: ConversationEntry[] = [];
   // Iterate from the end, so that the cost does not depend on the number of earlier letters.
   const earlier = all.findLast((message) => {
     const record = games.get(message);
     if (record === undefined && !isLetter(message)) return false;
-    const isBeforeUnread = firstUnread === undefined || compareMessages(message, firstUnread) < 0;
-    if (entries.length >= count && isBeforeUnread) return true;
+    const isOptional = firstNeeded === undefined || compareMessages(message, firstNeeded) < 0;
+    if (entries.length >= count && isOptional) return true;
     entries.push(record ? gameEntry(record) : toMessageView(conversations, key, message));
     return false;
   });

@@ -247,8 +247,8 @@ function conversationCommands(
           conversations.with(key).all.map((message) => toMessageView(conversations, key, message)),
         );
 
-  const conversationWith = (_: Transaction, key: string, count: number) =>
-    ok(conversationView(conversations, key, count));
+  const conversationWith = (_: Transaction, key: string, count: number, firstShownId?: string) =>
+    ok(conversationView(conversations, key, count, firstShownId));
 
   const markRead = (transaction: Transaction, key: string, ids: readonly string[]) => {
     const wanted = new Set(ids);
@@ -348,10 +348,10 @@ function conversationCommands(
     historyWith: command({ takes: [keySchema], ...withFriend(historyWith) }),
     /**
      * Returns the given number of most recent letters and games, or more if an earlier letter is
-     * unread.
+     * unread. With the id of an entry, the result reaches back at least to that entry.
      */
     conversationWith: command({
-      takes: [keySchema, v.pipe(v.number(), v.integer(), v.minValue(1))],
+      takes: [keySchema, v.pipe(v.number(), v.integer(), v.minValue(1)), v.optional(shortText)],
       ...withFriend(conversationWith),
     }),
     /** Takes the ids of the messages that were shown, because others may have arrived since. */

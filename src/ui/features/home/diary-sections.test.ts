@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createCut } from "../../base/cut.ts";
 import { dayOf } from "../../context/time.ts";
 import { type DiaryStory, groupIntoSections } from "./diary-sections.ts";
 
@@ -17,9 +18,11 @@ const story = (id: string, hoursAgo: number, more?: Partial<DiaryStory>): DiaryS
   ...more,
 });
 
+const newCut = () => createCut<DiaryStory>(({ id }) => id);
+
 /** Returns the headings and the rows, from top to bottom. */
 const read = (...stories: DiaryStory[]) =>
-  [...groupIntoSections(stories, today)].flatMap(([section, rows]) => [
+  [...groupIntoSections(stories, today, newCut())].flatMap(([section, rows]) => [
     section,
     ...rows.map(({ id }) => id),
   ]);
@@ -55,4 +58,12 @@ test("a busy day is shortened, but keeps every pinned story", () => {
     Array.from({ length: 20 }, (_, index) => story(`${index}`, 1, { isPinned }));
   expect(read(...many(false))).toHaveLength(1 + 11);
   expect(read(...many(true))).toHaveLength(1 + 20);
+});
+
+test("a full day keeps its rows when another story arrives", () => {
+  const stories = Array.from({ length: 13 }, (_, index) => story(`${index}`, index / 10));
+  const cut = newCut();
+  const before = groupIntoSections(stories.slice(1), today, cut).get(today) ?? [];
+  expect(before).toHaveLength(11);
+  expect(groupIntoSections(stories, today, cut).get(today)).toEqual([stories[0], ...before]);
 });

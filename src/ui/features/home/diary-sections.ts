@@ -1,4 +1,5 @@
 /** Groups the diary's stories into sections, so that every row is below the heading that applies to it. */
+import type { Cut } from "../../base/cut.ts";
 import { dayOf } from "../../context/time.ts";
 import type { Story } from "./diary-stories.ts";
 
@@ -22,6 +23,7 @@ const furtherCount = 11;
 export function groupIntoSections(
   stories: readonly DiaryStory[],
   today: number,
+  cut: Cut<DiaryStory>,
 ): ReadonlyMap<DiarySection, readonly DiaryStory[]> {
   // Another nara's clock may be ahead, so a story can be dated tomorrow.
   const dayOfStory = ({ atMs }: Story): number => Math.min(dayOf(atMs), today);
@@ -30,7 +32,10 @@ export function groupIntoSections(
   const sections = new Map<DiarySection, readonly DiaryStory[]>();
   for (const section of ["missed" as const, ...new Set(latestFirst(stories).map(dayOfStory))]) {
     const all = stories.filter((story) => sectionOf(story) === section);
-    const further = all.filter(({ isPinned }) => !isPinned).slice(0, furtherCount);
+    const further = cut(
+      all.filter(({ isPinned }) => !isPinned),
+      furtherCount,
+    );
     if (all.length > 0)
       sections.set(section, [...all.filter(({ isPinned }) => isPinned), ...latestFirst(further)]);
   }

@@ -7,6 +7,7 @@ import { albumItemsOf } from "../../../app/view/album-items.ts";
 import { roundedAgeMs } from "../../../locales/formats.ts";
 import { plain } from "../../../locales/phrase.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
+import { createCut } from "../../base/cut.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
@@ -52,7 +53,9 @@ export const Diary = () => {
     return all().filter(({ id }) => !onCards.includes(id));
   });
   const today = createMemo(() => dayOf(now()));
-  const sections = createMemo(() => groupIntoSections(stories(), today()));
+  const isLoaded = createMemo(() => client.view.clout?.isCurrent === true);
+  const cut = createCut<DiaryStory>(({ id }) => id, isLoaded);
+  const sections = createMemo(() => groupIntoSections(stories(), today(), cut));
   const storiesIn = (section: DiarySection) => sections().get(section) ?? [];
   const titleOf = (section: DiarySection): string => {
     if (section === "missed") return texts.missedNews;

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Gesture } from "../../../app/activity/activity.ts";
-import { type Closeness, groupMissed, selectShown } from "./missed-news-model.ts";
+import { createCut } from "../../base/cut.ts";
+import { type Closeness, groupMissed, type MissedRow, selectShown } from "./missed-news-model.ts";
 
 /** The actor's name begins with how well the user knows it. */
 const gesture = (actor: `${Closeness}-${number}`, atMs: number, type = "tease"): Gesture => {
@@ -10,8 +11,9 @@ const gesture = (actor: `${Closeness}-${number}`, atMs: number, type = "tease"):
     ? { ...base, type: "tease", reason: "random", isOwnIdea: false }
     : { ...base, type: "wave" };
 };
-const group = (gestures: readonly Gesture[]) =>
-  groupMissed(gestures, ({ actor }) => actor.split("-")[0] as Closeness);
+const newCut = () => createCut<MissedRow>(({ id }) => id);
+const group = (gestures: readonly Gesture[], cut = newCut()) =>
+  groupMissed(gestures, ({ actor }) => actor.split("-")[0] as Closeness, cut);
 
 test("a sender has one row, which leads with its latest tease", () => {
   const teases = [1, 2, 3].map((atMs) => gesture("regular-1", atMs));
@@ -68,4 +70,11 @@ test("a missed gesture is marked as read if, and only if, the card is shown", ()
     }),
     { seed: 1 },
   );
+});
+
+test("a row is not folded away when other senders follow", () => {
+  const gestures = [1, 2, 3, 4].map((atMs) => gesture(`newcomer-${atMs}`, atMs));
+  const cut = newCut();
+  const { rows } = group(gestures.slice(0, 3), cut);
+  expect(group(gestures, cut)).toMatchObject({ rows, folded: [{ id: "newcomer-4" }] });
 });

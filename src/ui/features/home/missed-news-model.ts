@@ -1,5 +1,7 @@
 /** Decides what Home shows of the gestures that others have left for the user's nara. */
+
 import type { Gesture } from "../../../app/activity/activity.ts";
+import type { Cut } from "../../base/cut.ts";
 
 /** What one sender has left. */
 export interface MissedRow {
@@ -22,6 +24,7 @@ const maxOtherRows = 3;
 export function groupMissed(
   gestures: readonly Gesture[],
   closenessOf: (gesture: Gesture) => Closeness,
+  cut: Cut<MissedRow>,
 ): { readonly rows: readonly MissedRow[]; readonly folded: readonly MissedRow[] } {
   const bySender = new Map<string, Gesture[]>();
   for (const gesture of gestures.toSorted((a, b) => b.atMs - a.atMs)) {
@@ -38,8 +41,11 @@ export function groupMissed(
   const others = isFlood
     ? [...rowsOf("regular"), ...rowsOf("newcomer")]
     : rowsOf("regular", "newcomer");
-  const shown = (isFlood ? rowsOf("regular") : others).slice(0, maxOtherRows);
-  return { rows: [...rowsOf("friend"), ...shown], folded: others.slice(shown.length) };
+  const shown = cut(others, Math.min(maxOtherRows, (isFlood ? rowsOf("regular") : others).length));
+  return {
+    rows: [...rowsOf("friend"), ...shown],
+    folded: others.filter((row) => !shown.includes(row)),
+  };
 }
 
 /**

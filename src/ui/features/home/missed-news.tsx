@@ -5,6 +5,7 @@
  * A gesture is missed if it is unread, and dates from before the user's return. It then stays on the
  * card until the user dismisses that or closes the page, even once it has been marked as read.
  */
+
 import { type Accessor, createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import {
   type Activity,
@@ -14,6 +15,7 @@ import {
 } from "../../../app/activity/activity.ts";
 import { isRegular } from "../../../app/gate/regulars.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
+import { createCut } from "../../base/cut.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
@@ -105,10 +107,12 @@ export const MissedNews = () => {
   const page = usePage();
   const texts = page.catalogue.missedNews;
   const [missedIds, setMissedIds] = page.missedIds;
+  const cut = createCut<MissedRow>(({ id }) => id);
   const groups = createMemo(() =>
     groupMissed(
       listGestures(page).filter(({ id }) => missedIds().has(id)),
       (gesture) => closenessOf(page, gesture),
+      cut,
     ),
   );
   const senderCount = (): number => groups().rows.length + groups().folded.length;

@@ -1,5 +1,8 @@
 /** Home's notices about the connection, a sign-in and failures. They take turns with its offers. */
+
 import { createMemo, For, type ParentProps, Show } from "solid-js";
+import type { InvitationView } from "../../../app/view/view.ts";
+import { createCut } from "../../base/cut.ts";
 import {
   isOfflineByChoice,
   listConnectionWarnings,
@@ -134,7 +137,9 @@ export const SignInNotice = () => {
 export const RequestNotice = () => {
   const { view } = usePage().client;
   const hasTurn = useNoticeSlot("request", () => view.friends.requests.length > 0);
-  return <Requests requests={hasTurn() ? view.friends.requests.slice(-1) : []} />;
+  const cut = createCut<InvitationView>(({ from }) => from.key);
+  const shown = () => cut(view.friends.requests.toReversed(), 1).reverse();
+  return <Requests requests={hasTurn() ? shown() : []} />;
 };
 
 /** The states of sync that need the user's attention. */

@@ -131,7 +131,7 @@ export const Neighbours = () => {
           {([kind, initialCount]) => (
             <Show when={ofKind(kind).length > 0}>
               <PageSection {...texts.kinds[kind]}>
-                <ShowMore items={ofKind(kind)} initialCount={initialCount}>
+                <ShowMore items={ofKind(kind)} search={words()} initialCount={initialCount}>
                   {(shown) => <Cards neighbours={shown()} />}
                 </ShowMore>
               </PageSection>

@@ -1,10 +1,12 @@
 /** The sections of a profile that describe a nara: its aura and clout, and its past. */
+
 import { createMemo, For, type ParentProps, Show } from "solid-js";
 import { type Activity, namesOf } from "../../../app/activity/activity.ts";
 import { albumItemsOf } from "../../../app/view/album-items.ts";
 import type { FriendView } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
+import { createCut } from "../../base/cut.ts";
 import { describeAura, Swatch } from "../../components/aura.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { markMailRead } from "../../contacts/read-marks.ts";
@@ -15,6 +17,7 @@ import { buildLadder } from "../../naras/clout-ladder.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { Stories, unreadMailOf, useStories } from "../home/diary.tsx";
 import { latestFirst } from "../home/diary-sections.ts";
+import type { Story } from "../home/diary-stories.ts";
 import { useAlbum } from "../post/album-items.ts";
 import type { ProfileSubject } from "./profile-subject.ts";
 import { describeSharedHistory } from "./shared-history.ts";
@@ -99,10 +102,16 @@ export const Lately = (props: {
     const older = props.teases?.filter(({ id }) => !recent.some((item) => item.id === id));
     return [...(older ?? []), ...recent];
   });
-  const shown = () =>
-    stories()
-      .filter(({ naras }) => naras.slice(0, 2).includes(props.name))
-      .slice(0, 4);
+  const cut = createCut<Story>(
+    ({ id }) => id,
+    () => props.teases !== undefined,
+  );
+  const shown = createMemo(() =>
+    cut(
+      stories().filter(({ naras }) => naras.slice(0, 2).includes(props.name)),
+      4,
+    ),
+  );
   markMailRead(() => unreadMailOf(shown()));
   return (
     <Section title={lately}>

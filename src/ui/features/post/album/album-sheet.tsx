@@ -15,6 +15,7 @@ import {
 } from "solid-js";
 import { isPlace } from "../../../../app/services/dreams/places.ts";
 import { type AlbumItem, postcardOf } from "../../../../app/view/album-items.ts";
+import { createCut } from "../../../base/cut.ts";
 import { shareImage } from "../../../browser/downloads.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
@@ -72,15 +73,17 @@ export const AlbumSheet = () => {
 /** Renders a paginated section of the album, unless it is empty. */
 const ItemSection = (props: { readonly title: string; readonly items: readonly AlbumItem[] }) => {
   const texts = useTexts("album");
-  const [shown, setShown] = createSignal(perPage);
+  const [count, setCount] = createSignal(perPage);
+  const cut = createCut<AlbumItem>(({ id }) => id);
+  const shown = createMemo(() => cut(props.items, count()));
   return (
     <Show when={props.items.length > 0}>
       <AlbumSection title={props.title} count={String(props.items.length)}>
         <ul class="slots">
-          <Rows each={props.items.slice(0, shown())}>{(item) => <ItemSlot item={item} />}</Rows>
+          <Rows each={shown()}>{(item) => <ItemSlot item={item} />}</Rows>
         </ul>
-        <Show when={props.items.length > shown()}>
-          <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
+        <Show when={props.items.length > shown().length}>
+          <button type="button" class="more" onClick={() => setCount(shown().length + perPage)}>
             {texts.showMore}
           </button>
         </Show>

@@ -4,7 +4,7 @@
  * opens the envelope.
  */
 
-import { createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
+import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
 import type {
   ConversationEntry,
   FriendMessageView,
@@ -39,10 +39,15 @@ export const History = (props: { readonly friend: FriendView }) => {
   const friendName = useFriendName();
   const { key } = props.friend;
   const [count, setCount] = createSignal(pageSize);
-  const conversation = createQuery("conversationWith", (): [string, number] => [key, count()], {
+  /** An entry that has been shown stays, as in base/cut.ts, but here the nara cuts the list. */
+  let firstShownId: string | undefined;
+  const conversation = createQuery("conversationWith", () => [key, count(), firstShownId], {
     refetchOn: () => props.friend.revision,
   });
   const entries = () => conversation.value()?.entries ?? [];
+  createEffect(() => {
+    firstShownId = entries()[0]?.id;
+  });
   const letters = createMemo(() => entries().filter((entry) => entry.type !== "game"));
 
   // Track opened letters locally too, so that the user can read a letter even if persisting its
@@ -59,9 +64,6 @@ export const History = (props: { readonly friend: FriendView }) => {
 
   const openEnvelope = (): void => {
     const opened = sealed();
-    // The query returns all unread letters, even if they exceed `count`. Raise `count`, so that the
-    // query still returns those letters after they are marked as read.
-    setCount(Math.max(count(), entries().length));
     const ids = opened.map(({ id }) => id);
     setOpenedIds(new Set([...openedIds(), ...ids]));
     void client.request("markRead", [key, ids]);
