@@ -2,6 +2,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { common, dates } from "../../locales/en/common.ts";
 import { common as spanish } from "../../locales/es/common.ts";
+import { factsOf } from "../../nara/events/event-facts.ts";
+import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { dayOf, isWholeDay, toWholeDay } from "./days.ts";
 import { createGate } from "./gate.ts";
 import { isRegular } from "./regulars.ts";
@@ -53,7 +55,12 @@ test("only an absent stranger's visits lose their time of day, and a regular sta
 });
 
 test("an event dates a stranger's visit only if somebody chose it, or the user was there", () => {
-  const automatic = [{ type: "ping" }, { type: "seen" }, { type: "tease", isOwnIdea: true }];
+  const automatic = [
+    { type: "ping" },
+    { type: "seen" },
+    { type: "tease", isOwnIdea: true },
+    factsOf(newSyncEvent("social", 1n, { type: "observation", reason: "wave-on-return" })),
+  ];
   const chosen = [{ type: "wave" }, { type: "stamp" }, { type: "tease", isOwnIdea: false }];
   const kinds = fc.constantFrom(...automatic, ...chosen);
   check(

@@ -27,16 +27,16 @@ export interface Witness {
 
 /** Returns the fields of a record that have to change, if there are any. */
 export function blurVisits(record: Data, witness: Witness): Data | undefined {
+  let changes: Data | undefined;
   for (const [field, rule] of rules) {
-    if (record[field] === undefined) continue;
-    const changes = rule(record as never, witness);
-    if (changes && Object.keys(changes).some((name) => changes[name] !== record[name]))
-      return changes;
+    const blurred = record[field] !== undefined && rule(record as never, witness);
+    if (blurred && Object.keys(blurred).some((name) => blurred[name] !== record[name]))
+      changes = { ...changes, ...blurred };
   }
-  return undefined;
+  return changes;
 }
 
-/** Whether a nara emits an event of this type without its user. A tease says so itself. */
+/** Whether a nara emits an event of this type without its user. A tease or a wave says so itself. */
 const isAutomatic: Readonly<Record<EventType, boolean>> = {
   arrival: true,
   goodbye: true,

@@ -62,7 +62,12 @@ export type EventFacts = Participants &
         /** A stranger's own text, to be shown only after a tap. `reason` is then empty. */
         readonly foldedReason?: string;
       }
-    | { readonly type: "wave" | "note-kept"; readonly target: string }
+    | {
+        readonly type: "wave" | "note-kept";
+        readonly target: string;
+        /** Set for the wave that a nara sends by itself when its user returns. */
+        readonly isOwnIdea?: boolean;
+      }
     | { readonly type: "stamp"; readonly target: string; readonly stamp: string }
     | {
         /** The actor has passed a postcard on, seen it return, or given up waiting for that. */
@@ -154,6 +159,7 @@ function socialFacts(payload: SocialPayload): EventFacts {
   if (step !== undefined) return { type: step, actor, target };
   if (reason === "stash-stored") return { type: "note-kept", actor, target };
   if (type === "observation") {
+    if (reason === "wave-on-return") return { type: "wave", actor, target, isOwnIdea: true };
     if (waves.some((wave) => wave === reason)) return { type: "wave", actor, target };
     const topic = /^joke (.+)/.exec(reason)?.[1];
     if (topic !== undefined)

@@ -47,9 +47,7 @@ export function sightingIn(event: SyncEvent): Sighting {
     case "gossip":
       return of();
     case "wave":
-      return event.kind === "social" && event.payload.reason === "wave-on-return"
-        ? of(actor)
-        : of();
+      return facts.isOwnIdea ? of(actor) : of();
     case "tease":
       return facts.isOwnIdea ? of(actor, target) : of();
     case "postcard-hop":

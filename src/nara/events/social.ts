@@ -125,7 +125,7 @@ export const scriptedPayload = (myName: string, target: string, gesture: Scripte
 
 /**
  * Returns whether a social event matters only while it is fresh: a heartbeat or a scripted gesture.
- * Changes feeds omit such events, and Go naras, which would store all of them, are spared them.
+ * Changes feeds offer such events only to a starting nara, and Go naras, which would store all of them, are spared them.
  */
 export const isTransient = (payload: SocialPayload): boolean =>
   isHeartbeat(payload) || (payload.type === "observation" && isChatter(payload));

@@ -7,13 +7,14 @@
  * Even a true report may therefore reach only some Go naras, and split them for good. So our naras
  * report to Go naras only on our naras, and never vote against a Go nara.
  *
- * A Go nara does not identify itself, so there are three degrees of certainty:
+ * A Go nara does not identify itself, so there are four degrees of certainty:
  *
  * | test | evidence | used to |
  * |---|---|---|
  * | `lives.mayBeGoNara` | no heartbeat, service event or signed report so far, which is also true of every newcomer | withhold events and votes |
  * | `looksLikeGoNara` | the same, and no other sign of this implementation | choose which messages to send and expect |
  * | `isRunningGoNara` | no heartbeat, although one is overdue | do extra work for Go naras |
+ * | `lives.implementationOf` | no heartbeat, and a signed Status that is not like ours | keep the history that Go naras need |
  */
 
 import { nsOfS } from "../base/nanoseconds.ts";

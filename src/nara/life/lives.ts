@@ -102,7 +102,7 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
   implementationOf(name: string): Implementation | undefined;
   /** Records that a nara has signed a Status which does not look like one of ours. */
   recordGoStatus(name: string): void;
-  /** Returns whether a nara that is known to be a Go nara is running. */
+  /** Returns whether a nara that is known to be a Go nara is running, or was within the last hour. */
   isAmongGoNaras(): boolean;
   /** Returns the names of all tracked naras, in the order in which they became known. */
   names(): readonly string[];
@@ -134,6 +134,9 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
  * phone's memory.
  */
 export const maxLives = 2_000;
+
+/** A Go nara that restarts, or is upgraded, is back within this time. */
+const goRestartMs = 3_600_000;
 
 export function createLives(deps: LivesDeps): Lives {
   const { ledger } = deps;
@@ -195,7 +198,10 @@ export function createLives(deps: LivesDeps): Lives {
         ),
     implementationOf: (name) => implementationIn(find(name)),
     recordGoStatus: store.recordGoStatus,
-    isAmongGoNaras: () => store.goNaras().some(({ folded }) => isRunning(folded)),
+    isAmongGoNaras: () =>
+      store
+        .goNaras()
+        .some(({ folded }) => isRunning(folded) || nowMs() - folded.lastSeenMs < goRestartMs),
     names: () => store.all().map(([name]) => name),
     recordHowdyStart: (name, howdyStartMs) => store.addForNextRead(name, { howdyStartMs }),
     forget: store.forget,

@@ -207,7 +207,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   };
 }
 
-export const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
+const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
   pingEndpoint(deps),
   acquaintancesEndpoint(deps),
   coordinatesEndpoint(deps),

@@ -3,8 +3,8 @@
  * is forgotten, and this module where and when.
  *
  * That is in a village on its server's own plaza, while no Go nara is running there. Go naras need
- * the history, and keep it themselves. Any client can pose as one, but only for as long as it
- * listens, and a listener can keep notes anyway.
+ * the history, and keep it themselves. Any client can pose as one, but only until an hour after it
+ * has listened, and a listener can keep notes anyway.
  */
 import { msOf, nsOfMs } from "../base/nanoseconds.ts";
 import type { Clock, Ports } from "../base/ports.ts";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { decodeGo, encodeGo } from "../codec/go-types.ts";
 import { plazaLimits } from "../codec/json-reader.ts";
 import { utf8Length } from "../codec/utf8.ts";
@@ -15,6 +15,7 @@ import {
   feedRequest,
   feedResponse,
   initialCursor,
+  lookUpEvents,
   maxChanges,
   maxFeedBytes,
   printedFeedResponse,
@@ -113,4 +114,13 @@ test("a page fits into one response, even if its events are padded checkpoints",
     }),
   );
   expect(subscribe(events).readToEnd()).toEqual(idsOf(events));
+});
+
+test("a lookup searches for a repeated name only once", () => {
+  const ledger = createLedger({ capacity: 10 });
+  const targeting = vi.spyOn(ledger, "targeting");
+  const source = { ledger, epoch: 1n, hasExpired: () => false, idOf: () => undefined };
+  const keys = Array.from({ length: maxChanges }, () => "bob");
+  expect(lookUpEvents({ greetings: true, keys }, source).handled).toBe(maxChanges);
+  expect(targeting).toHaveBeenCalledTimes(2);
 });

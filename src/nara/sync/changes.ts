@@ -186,7 +186,9 @@ export function lookUpEvents({ greetings, keys }: LookupRequest, { ledger, idOf 
       : [[ledger.get(key) ?? []].flat()]
     ).flatMap((candidates) => candidates.find(isShared) ?? []);
   const { packed: events, add } = createPacker(idOf);
-  const unhandled = keys?.findIndex((key) => !find(key).every(add)) ?? -1;
+  // A repeated key is searched only once, because a name may have thousands of events.
+  const pending = new Set(keys);
+  const unhandled = keys?.findIndex((key) => pending.delete(key) && !find(key).every(add)) ?? -1;
   return { events, handled: unhandled < 0 ? (keys?.length ?? 0) : unhandled };
 }
 

@@ -278,3 +278,30 @@ test("an empty ledger gets the events without a round of ids, and each only once
   for (const { id, sig } of teases)
     expect([received.includes(id), received.split(sig).length - 1]).toEqual([false, 1]);
 });
+
+test.each([1, 2, 3])(
+  "a source that fails after %i requests keeps the history incomplete",
+  async (allowed) => {
+    const scene = await startScene([], ["ana", "chill-bob"]);
+    const teases = await scene.plant(scene.others[0]!, "guest", maxChanges + 500, hourMs, "other");
+    const link = { allowed, requests: 0 };
+    const busy = ok({ status: 429, headers: new Map(), body: new Uint8Array() });
+    const carol = scene.join("carol", (mesh) => ({
+      ...mesh,
+      send: async (url, request, limits) =>
+        url.includes("100.64.0.1:") &&
+        request.target === "/events/feed" &&
+        ++link.requests > link.allowed
+          ? busy
+          : mesh.send(url, request, limits),
+    }));
+    const counted = carol.runtime
+      .apiOf(historyService)
+      .waitUntilComplete()
+      .then(() => heldBy(carol, teases).length);
+    await scene.clock.pass({ seconds: 25 });
+    link.allowed = Infinity;
+    await scene.clock.pass({ minutes: 2 });
+    expect(await counted).toBe(teases.length);
+  },
+);

@@ -1,16 +1,16 @@
 /** Promise 13: a day later, a newcomer finds no trace of the visits on which a regular only looked. */
 import { describe, expect, test, vi } from "vitest";
-import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import { nsOfMs, secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../../src/nara/codec/utf8.ts";
 import { factsOf } from "../../../src/nara/events/event-facts.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../../src/nara/events/sync-event.ts";
-import { createMeshRouter, endpointsOf } from "../../../src/nara/mesh/router.ts";
 import { signRequest } from "../../../src/nara/mesh/wire/auth.ts";
+import { meshRequests } from "../../../src/nara/mesh/wire/protocol.ts";
 import { createNara } from "../../../src/nara/nara.ts";
 import { createNaraWebApi } from "../../../src/nara/nara-web-api.ts";
 import { historyService } from "../../../src/nara/services/history/history.ts";
 import { feedParts } from "../../../src/nara/sync/changes.ts";
-import { createWebApi, routesOf, type WebApi } from "../../../src/nara/web-api/web-api.ts";
+import { routesOf, type WebApi } from "../../../src/nara/web-api/web-api.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { createServer } from "../../sim/fuzz/server.ts";
 import { universalReason } from "../../sim/fuzz/socialise.ts";
@@ -18,9 +18,8 @@ import { createWorld } from "../../sim/world.ts";
 import { startGoNara } from "../../support/go-nara/go-nara.ts";
 import { browserHost } from "../../support/lively-village.ts";
 
-// The spies reveal the dependencies from which the routers build their tables.
-vi.mock("../../../src/nara/mesh/router.ts", { spy: true });
-vi.mock("../../../src/nara/web-api/web-api.ts", { spy: true });
+/** Stands in for the dependencies of a table of routes, of which only the paths are read. */
+const anything: never = new Proxy(() => anything, { get: () => anything }) as never;
 
 const dayMs = 86_400_000;
 
@@ -81,18 +80,21 @@ async function openVillage() {
 type Village = Awaited<ReturnType<typeof openVillage>>;
 
 /** Returns the text of all that a nara responds to a newcomer, by path, on the mesh and the web API. */
-async function fetchEverything({ world, alice }: Village, peer: SimulatedNara, by: SimulatedNara) {
+async function fetchEverything(
+  { world, alice }: Village,
+  peer: SimulatedNara,
+  by: SimulatedNara,
+  skewMs: number,
+) {
   const { name, setWebApi } = peer.instance();
   const createApi = vi.fn(createNaraWebApi);
   setWebApi(createApi);
   const { handle }: WebApi = createApi.mock.results[0]!.value;
-  const isPeers = ([deps]: readonly [{ me: { name: string } }, ...unknown[]]) =>
-    deps.me.name === name;
-  const [meshDeps] = vi.mocked(createMeshRouter).mock.calls.findLast(isPeers)!;
-  const [webDeps] = vi.mocked(createWebApi).mock.calls.findLast(isPeers)!;
   const author = { name: by.name, keyPair: world.crypto.keyPair(by.identity.soul.seed) };
   const request = async (method: string, path: string, query: string, body?: object) => {
-    const headers = new Map(signRequest(author, meshDeps.clock.nowNs(), { method, path }));
+    const headers = new Map(
+      signRequest(author, world.clock.nowNs() + nsOfMs(skewMs), { method, path }),
+    );
     const sent = { method, target: path + query, headers, body: utf8(JSON.stringify(body ?? "")) };
     const [response] = await Promise.all([handle(sent), world.clock.advance(200)]);
     expect(response.status, `${method} ${path}`).not.toBeOneOf([429, 503]);
@@ -114,7 +116,7 @@ async function fetchEverything({ world, alice }: Village, peer: SimulatedNara, b
     greetings: true,
     keys: [alice.name],
   };
-  for (const { path, servesHistory } of endpointsOf(meshDeps)) {
+  for (const path of Object.keys(meshRequests)) {
     let text = await request("GET", path, `?target=${alice.name}`);
     for (const mode of ["page", "sample", "recent"])
       text += await request("POST", path, "", {
@@ -123,7 +125,8 @@ async function fetchEverything({ world, alice }: Village, peer: SimulatedNara, b
         page_size: 5000,
         limit: 5000,
       });
-    if (servesHistory) expect(text, `the request for ${path} must be understood`).not.toBe("");
+    if (/^\/(events|acquaintances|api\/checkpoints)/.test(path))
+      expect(text, `the request for ${path} must be understood`).not.toBe("");
     texts.set(path, text);
   }
   const subjects = [alice.name, name].flatMap((subject) => [
@@ -131,7 +134,7 @@ async function fetchEverything({ world, alice }: Village, peer: SimulatedNara, b
     `${subject}.json`,
     ...["online_status", "clout", "opinion"].map((projection) => `${projection}/${subject}`),
   ]);
-  for (const { path } of routesOf(webDeps)) {
+  for (const { path } of routesOf(anything)) {
     let text = "";
     for (const rest of path.length > 1 && path.endsWith("/") ? subjects : [""])
       text += await request("GET", path + rest, "?limit=1000");
@@ -181,7 +184,7 @@ async function investigate(village: Village, name: string, skewMs = 0) {
   await world.pass({ seconds: 10 });
   const found = new Set<string>();
   for (const peer of peers)
-    for (const path of findTraces(village, await fetchEverything(village, peer, newcomer)))
+    for (const path of findTraces(village, await fetchEverything(village, peer, newcomer, skewMs)))
       found.add(path);
   const dumps = [...peers, newcomer].map(({ name, instance }): [string, string] => [
     `the ledger of ${name}`,
@@ -266,6 +269,7 @@ test("a Go nara on the village's plaza suspends the forgetting, also across a re
   const firstRun = startGopher();
   await world.pass({ seconds: 30 });
   await Promise.all([firstRun.stop(), world.pass({ seconds: 30 })]);
+  expect(server.residents[0]!.instance().runtime.lives.isAmongGoNaras()).toBe(true);
   const gopher = startGopher();
   for (let visit = 0; visit < 2; visit++) {
     alice.start();

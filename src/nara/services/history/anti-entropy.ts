@@ -2,8 +2,8 @@
  * Decides whose changes feeds a nara reads, and when (docs/explanation/events.md). One peer is not
  * enough, because its personality ignores some events.
  *
- * - The **sources** are the few peers whose feeds must end before the history counts as fetched. They
- *   are read until they have, however long that takes.
+ * - The **sources** are the few peers that supply the history. They are read until their feeds have
+ *   ended, however long that takes. An equal peer that never responds is not waited for, if another does.
  * - The **followed** peers are polled round-robin, which repairs what zines have missed. Equal peers all
  *   follow each other. In a village, that would be too much traffic for the server, so events pass
  *   through hubs: the first few residents whose interests complement each other. A hub follows
@@ -16,7 +16,7 @@ import { isTrustedTier } from "../../base/tiers.ts";
 import { hasSentStatus } from "../../neighbours/neighbour.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { type FeedFilter, type FeedPart, isInteraction } from "../../sync/changes.ts";
+import { type FeedFilter, type FeedPart, feedParts, isInteraction } from "../../sync/changes.ts";
 import { interestsOf } from "../../trust/personality-filter.ts";
 import type { Peers } from "./peers.ts";
 import {
@@ -93,12 +93,22 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
       findInterests: (name) => subscriptions.get(name)?.interests() ?? findInterests(nara, name),
     });
 
+  /** The subscriptions that have been read as sources. */
+  const awaited = new WeakSet<Subscription>();
+  const isUnfinished = (peer: string): boolean => {
+    const subscription = subscriptions.get(peer);
+    return (
+      subscription !== undefined && awaited.has(subscription) && subscription.isBehind(feedParts)
+    );
+  };
+
   /** Of each group, one peer must respond. So all hubs must, whereas some equal peers may have crashed. */
   const sourceGroups = (): readonly (readonly string[])[] => {
     const primary = peers.primary();
     if (primary !== undefined)
       return [primary, ...followed().filter(isResident)].map((hub) => [hub]);
-    const all = peers.withFeed();
+    // A source stays one until it has ended, although the ranking changes.
+    const all = [...new Set([...peers.withFeed().filter(isUnfinished), ...peers.withFeed()])];
     const others = all.filter((name) => !isResident(name)).slice(0, sourceCounts.any);
     const sharers = all.filter(sharesService).slice(0, sourceCounts.sharers);
     return [[...all.filter(isResident), ...others], sharers].filter((group) => group.length > 0);
@@ -121,6 +131,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
     for (const peer of initial) {
       if (!sources().includes(peer)) continue;
       const bodies = parts.every((part) => empty.has(part));
+      awaited.add(subscriptionTo(peer));
       const outcome = await subscriptionTo(peer).poll(parts, { bodies, isAwaited: true });
       outcomes.set(peer, outcome);
       if (outcome === "ended") for (const part of parts) empty.delete(part);
@@ -130,7 +141,9 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
     // Without a source, the history can only be that of Go naras.
     if (groups.length === 0 && peers.goNaras().length === 0) return "failed";
     if (!groups.every((group) => group.some(hasResponded))) return "failed";
-    return [...outcomes.values()].includes("behind") ? "behind" : "ended";
+    const isBehind = (peer: string): boolean =>
+      outcomes.get(peer) === "behind" || subscriptionTo(peer).isBehind(parts);
+    return groups.flat().some(isBehind) ? "behind" : "ended";
   };
 
   const readStages = async (): Promise<PollOutcome> => {
@@ -149,6 +162,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   let hasStarted = false;
   let lastOutcome: PollOutcome = "failed";
   const attempt = async (): Promise<boolean> => {
+    lastOutcome = "failed";
     lastOutcome = await readStages();
     return lastOutcome === "ended";
   };

@@ -136,14 +136,14 @@ export const historyService = builtInService({
         // Until the relay has answered, a nara does not know whether it lives in a village.
         const mayHaveHubs = (): boolean =>
           peers.primary() !== undefined || (mesh.relayStatus && !mesh.relayStatus()) === true;
-        for (let count = -1; mayHaveHubs() && !feeds.hasEnded("older"); ) {
-          if (count === recovery.countFetched()) return false;
+        // Go naras have no feed whose end could be awaited.
+        const isFetched = (): boolean =>
+          feeds.hasEnded("older") || (!mayHaveHubs() && peers.withFeed().length === 0);
+        for (let count = -1; !isFetched() && count !== recovery.countFetched(); ) {
           count = recovery.countFetched();
           await waitAtMost(nara, stallTimeoutMs, ended);
         }
-        // Among equal peers, no history is ever known to be whole.
-        if (peers.withFeed().length > 0) await waitAtMost(nara, stallTimeoutMs, ended);
-        return true;
+        return isFetched();
       },
       ...own,
       deliveryOf: serviceEvents.deliveryOf,

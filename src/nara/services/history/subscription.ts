@@ -40,6 +40,8 @@ export interface PollOptions {
 export interface Subscription {
   /** Fetches what is new in these parts. Concurrent polls run in turn. */
   poll(parts: readonly FeedPart[], options?: PollOptions): Promise<PollOutcome>;
+  /** Returns whether the peer has responded, but has yet to supply the end of one of these parts. */
+  isBehind(parts: readonly FeedPart[]): boolean;
   /** Returns what the peer has said that it stores, or undefined before its first response. */
   interests(): readonly string[] | undefined;
   /** Returns the names in which the peer has offered interactions or service events that this nara's key does not verify. */
@@ -68,6 +70,7 @@ interface SkippedEvents {
   keyCount?: number;
 }
 
+const eventParts = ["own", "latest", "older"] as const;
 /** A poll ends after this time or this many requests, and the next continues from there. */
 const maxPollMs = 30_000;
 const requestsPerPoll = { trusted: 20, untrusted: 4 };
@@ -83,7 +86,9 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
   let pageStart = initialCursor;
   /** The ids in the latest page whose events have yet to be fetched. */
   let listed: readonly string[] = [];
-  let hasMore = false;
+  /** The parts whose end has not been reached since the subscription began, or since their latest page. */
+  const unfinished = new Set<FeedPart>();
+  let needsPage = false;
   let limit = maxChanges;
   /** The further requests that all awaited polls together may send. */
   let spareRequests = Math.ceil((4 * ledger.capacity) / maxChanges);
@@ -143,8 +148,10 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
     const { epoch, start, window_time } = page.value.cursor;
     pageStart = epoch === cursor.epoch ? cursor : { ...initialCursor, epoch, start, window_time };
     interests = page.value.interests ?? [];
+    for (const part of epoch === cursor.epoch ? parts : [...parts, ...eventParts])
+      unfinished.add(part);
     if (!(await receive(events))) return false;
-    ({ cursor, has_more: hasMore } = page.value);
+    ({ cursor, has_more: needsPage } = page.value);
     listed = page.value.ids?.filter(isWanted) ?? [];
     return true;
   };
@@ -157,20 +164,22 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
     if (!(await receive(events))) return false;
     listed = listed.slice(Math.max(1, found.value.handled));
     // If a listed event has just been replaced, its successor is on the next page.
-    hasMore ||= events.length < found.value.handled;
+    needsPage ||= events.length < found.value.handled;
     return true;
   };
 
+  const isBehind: Subscription["isBehind"] = (parts) => parts.some((part) => unfinished.has(part));
+
   const poll: Subscription["poll"] = async (parts, { bodies = false, isAwaited } = {}) => {
     // Read to the end first, so that returning cannot keep this nara from the latest events.
-    if (skipped && !hasMore && listed.length === 0 && hasNewKey(skipped)) {
+    if (skipped && !isBehind(parts) && hasNewKey(skipped)) {
       [cursor, skipped] = [skipped.cursor, undefined];
       disputedNames.clear();
     }
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let requests =
       requestsPerPoll[isTrustedTier(nara.trust.tierOf(peer)) ? "trusted" : "untrusted"];
-    for (hasMore = true; hasMore || listed.length > 0; ) {
+    for (needsPage = true; needsPage || listed.length > 0; ) {
       const mayRequest = requests-- > 0 || (isAwaited && spareRequests-- > 0);
       if (!mayRequest || clock.monotonicMs() >= deadlineMs) return "behind";
       if (
@@ -179,12 +188,14 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
       )
         return "failed";
     }
-    cursor = { ...cursor, checkpoints: 0 };
+    for (const part of parts) unfinished.delete(part);
+    if (parts.includes("checkpoints")) cursor = { ...cursor, checkpoints: 0 };
     return mayReturn() ? "behind" : "ended";
   };
 
   return {
     poll: (parts, options) => mutex(poll, parts, options),
+    isBehind,
     interests: () => interests,
     disputedNames: () => [...disputedNames],
   };

@@ -143,12 +143,15 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
 
   /**
    * Removes offline neighbours that have no queued scene, and fills the free slots with friends
-   * and sleepers first, and then with `extras`.
+   * and sleepers first, and then with `extras`. During a scene, it only adds `extras`.
    */
   const updateCast = (): void => {
-    const first = settled().slice(0, slotCount());
+    const first = stage === undefined ? settled().slice(0, slotCount()) : [];
     const stays = (name: string): boolean =>
-      first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
+      stage !== undefined ||
+      first.includes(name) ||
+      isOnline(neighbour(name)) ||
+      queue.hasNewsOf(name);
     const here = cast().filter(({ name }) => stays(name));
     const present = new Set([...here.map(({ name }) => name), ...first]);
     const more = extras()
@@ -232,9 +235,9 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
       start(crowd, sceneOf(crowd[0]).durationMs);
       return;
     }
+    updateCast();
     if (stage !== undefined) return;
     window.clearTimeout(timer);
-    updateCast();
     if (idleAnimation !== undefined && client.nowMs() >= idleAnimation.atMs()) {
       idleAnimation.play(openStage(idleAnimation.durationMs));
       return;

@@ -4,12 +4,13 @@ import { sampleEvent } from "../../../testing/sample-event.ts";
 import { clipPeriods, lastDaysOf, milestonesOf, periodsOf } from "./life-model.ts";
 
 const min = 60_000;
-const event = (minute: number, type: "arrival" | "goodbye" | "online" | "offline" | "restart") => ({
-  ...sampleEvent(type === "arrival" ? 0 : 3, "bob", minute * min),
-  type,
-  observer: "ann",
-  restarts: 1,
-});
+const event = (minute: number, type: "arrival" | "goodbye" | "online" | "offline" | "restart") =>
+  ({
+    ...sampleEvent(type === "arrival" ? 0 : 3, "bob", minute * min),
+    type,
+    observer: "ann",
+    restarts: 1,
+  }) as ReturnType<typeof sampleEvent>;
 
 /** By default, bob has been online from minute 10 until now, which is minute 100. */
 const evidence = (
