@@ -265,7 +265,7 @@ export const clout = {
   /** Is about a nara that has just been mentioned. */
   blindSpot: (spot: BlindSpot) => `It is ${traits[spot.trait]} to remember ${listTopics(spot)}.`,
   catchingUp: "Catching up with the neighbours…",
-  offline: "Clout isn't known until your nara is back online.",
+  offline: "The ranking needs a connection.",
   nobodyHasClout: "No one has any clout with your nara yet.",
   you: "(you)",
   compare: "Compare with other opinions",

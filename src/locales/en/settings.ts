@@ -97,7 +97,7 @@ export const about = {
     answer:
       "Your nara keeps the events that it sees in memory only, but other naras remember what it does in public.",
     residents:
-      "Residents also save their events on the server, unless whoever runs it has turned that off.",
+      "Residents also save their events on the server, unless whoever runs it has turned that off. Unless this village is shared with other servers, it forgets after a day when you came and went.",
     link: "What the server knows about you",
   },
   cannotInstall:

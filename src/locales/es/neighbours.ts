@@ -187,7 +187,7 @@ export const clout: typeof english.clout = {
   ownObjection: (trait) => `según tu nara, que no lleva la cuenta ${traits[trait]}`,
   notKnown: "no se sabe",
   states: {
-    lastKnown: "en el último recuento",
+    lastKnown: "la última vez",
     counting: "recuento en curso",
     offline: "se contará cuando te conectes",
   },
@@ -221,7 +221,7 @@ export const clout: typeof english.clout = {
   overlooked: (name) => phrase`Lo que se le escapa a ${name ?? plain("tu nara")}`,
   blindSpot: (spot) => `No recuerda ${listTopics(spot)}, ${traits[spot.trait]}.`,
   catchingUp: "Poniéndose al día con los vecinos…",
-  offline: "No se sabrá la fama hasta que vuelva la conexión.",
+  offline: "Hace falta conexión para ver la clasificación.",
   nobodyHasClout: "Para tu nara, nadie tiene fama todavía.",
   you: "(tú)",
   compare: "Comparar con otras opiniones",

@@ -89,7 +89,7 @@ export const about: typeof english.about = {
     answer:
       "Tu nara solo guarda en la memoria los eventos que ve, pero los demás naras recuerdan lo que hace en público.",
     residents:
-      "Los residentes, además, guardan sus eventos en el servidor, salvo que quien lo administra lo haya desactivado.",
+      "Los residentes, además, guardan sus eventos en el servidor, salvo que quien lo administra lo haya desactivado. Si este pueblo no se comparte con otros servidores, olvida al cabo de un día cuándo entraste y saliste.",
     link: "Qué sabe de ti el servidor (en inglés)",
   },
   cannotInstall:

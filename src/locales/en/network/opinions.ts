@@ -13,6 +13,7 @@ export const opinions = {
     "Each nara works out everyone's clout (reputation) for itself. There is nobody to compare with yet.",
   noClout:
     "Nobody has any clout (reputation) yet. Once a person sends a postcard or a tease, you'll see here what each nara makes of it.",
+  notCounted: "Opinions appear once your nara is online and has caught up with its neighbours.",
   noCloutForMe: "Nobody has an opinion of you yet. A postcard or a tease will change that.",
   disagreement: (subject: ShownName, [high, fan]: PointsAndGiver, [low, critic]: PointsAndGiver) =>
     phrase`${fan} gives ${fan === subject ? plain("itself") : subject} ${plain(high)} clout (reputation), but ${critic} gives ${plain(critic === subject ? "itself" : "it")} ${plain(low)}. Select a cell to see why.`,
@@ -42,7 +43,7 @@ export const opinions = {
     truncated: (giver: ShownName) =>
       phrase`${giver} told us only some of its opinions, and this isn't one of them.`,
     silent: (giver: ShownName) => phrase`We can't know: ${giver} hasn't replied.`,
-    away: (giver: ShownName) => phrase`We can't know: ${giver} isn't online.`,
+    away: (giver: ShownName) => phrase`We can't know: ${giver} can't be reached right now.`,
     unknown: (giver: ShownName) =>
       phrase`We can't even guess: ${giver} hasn't told us its personality.`,
   },

@@ -7,6 +7,7 @@ export const opinions: typeof english.opinions = {
   alone: "Cada nara calcula por su cuenta la fama de todos. Aún no hay nadie con quien comparar.",
   noClout:
     "Nadie tiene fama todavía. Cuando una persona envíe una postal o una broma, verás aquí qué le parece a cada nara.",
+  notCounted: "Las opiniones aparecerán cuando tu nara tenga conexión y se ponga al día.",
   noCloutForMe: "Nadie tiene aún una opinión de ti. Una postal o una broma lo cambiará.",
   disagreement: (subject, [high, fan], [low, critic]) =>
     phrase`${fan} ${fan === subject ? plain(`se da ${high} de fama`) : phrase`le da ${plain(high)} de fama a ${subject}`}, pero ${critic} ${plain(critic === subject ? "se" : "le")} da ${plain(low)}. Elige una celda para ver por qué.`,
@@ -33,7 +34,7 @@ export const opinions: typeof english.opinions = {
     truncated: (giver) =>
       phrase`${giver} solo nos contó algunas de sus opiniones, y esta no es una de ellas.`,
     silent: (giver) => phrase`No podemos saberlo: ${giver} no ha respondido.`,
-    away: (giver) => phrase`No podemos saberlo: ${giver} no está en línea.`,
+    away: (giver) => phrase`No podemos saberlo: ahora no hay conexión con ${giver}.`,
     unknown: (giver) =>
       phrase`Ni siquiera podemos estimarlo: no conocemos el carácter de ${giver}.`,
   },

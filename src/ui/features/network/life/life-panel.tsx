@@ -60,7 +60,9 @@ export const LifePanel = (props: LifePanelProps) => {
               when={evidence().hasTimeline}
               fallback={
                 <p class="soft">
-                  {texts.lastVisit(timeAgo(evidence().nowMs, evidence().life.lastSeenMs))}
+                  {evidence().life.online !== "ONLINE" &&
+                    `${texts.lastVisit(timeAgo(evidence().nowMs, evidence().life.lastSeenMs))} `}
+                  {texts.noTimeline}
                 </p>
               }
             >

@@ -85,13 +85,21 @@ export const OpinionsPanel = (props: PanelProps) => {
   const hasNoClout = createMemo((): boolean => {
     if (!isOwnNara()) return false;
     const [shown, own] = [table.value(), scores.value()];
-    return !!shown && !hasNonZeroCell(shown) && !own?.some(({ points }) => tenthsOf(points) !== 0);
+    return (
+      !!shown &&
+      !!own &&
+      !hasNonZeroCell(shown) &&
+      !own.some(({ points }) => tenthsOf(points) !== 0)
+    );
   });
 
   const sentence = (): ShownText => {
     const shown = table.value();
     if (view.neighbours.length === 0) return texts.alone;
     if (hasNoClout()) return texts.noClout;
+    // Without the scores, a grid is empty because this nara is offline or catching up.
+    if (isOwnNara() && !scores.value() && !(shown && hasNonZeroCell(shown)))
+      return texts.notCounted;
     if (shown && isOwnNara() && !selected() && !hasNonZeroCell(shown, view.me.name))
       return texts.noCloutForMe;
     const found = shown && findDisagreement(shown, selected());
