@@ -1,5 +1,7 @@
 /** What a nara believes about each nara. The figures come from the functions of the Network page. */
 
+import type { Gate } from "../app/gate/gate.ts";
+import { listCloutMoments, listScoresAt } from "../app/services/own-clout/clout-history.ts";
 import { createCloutReports } from "../app/services/own-clout/clout-reports.ts";
 import { giverOf, pointsFrom } from "../app/services/own-clout/opinions.ts";
 import { distances } from "../app/services/recall/details.ts";
@@ -155,6 +157,14 @@ export const beliefsService = builtInService({
             formulaPoints,
           })),
         };
+      },
+      cloutHistory(name: string, gate: Gate) {
+        if (typeof name !== "string") throw new TypeError("The name must be a string.");
+        return listCloutMoments(name, gate, nara);
+      },
+      cloutAt(atMs: number) {
+        if (!Number.isFinite(atMs)) throw new TypeError("The time must be in Unix milliseconds.");
+        return listScoresAt(atMs, nara).sort((a, b) => b.points - a.points);
       },
       start() {
         nara.every(() => refreshIntervalMs, refresh);

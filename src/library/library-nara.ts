@@ -23,6 +23,7 @@ import { friendsService } from "../app/services/friends/friends.ts";
 import { gateService } from "../app/services/gate.ts";
 import { naraCacheService } from "../app/services/nara-cache.ts";
 import { oneDeviceService } from "../app/services/one-device.ts";
+import type { CloutMoment } from "../app/services/own-clout/clout-history.ts";
 import { removalsService } from "../app/services/removals.ts";
 import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
@@ -182,6 +183,16 @@ export interface NaraControls<View = NaraView> extends EventReader {
   waitForDelivery(event: ServiceEvent): Promise<Result<void, DeliveryError>>;
   /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
   explainClout(name: string): CloutExplanation;
+  /**
+   * Returns the clout that this nara has given the nara `name` over the last two weeks, oldest first:
+   * at the end of each day, after each deed, and now. It begins with the earliest remembered event.
+   */
+  cloutHistory(name: string): readonly CloutMoment[];
+  /**
+   * Returns the clout of every nara that had any at a time, highest first. It is replayed from the
+   * events that this nara remembers.
+   */
+  cloutAt(atMs: number): readonly { readonly name: string; readonly points: number }[];
   /** Adds a listener. Add it before `start`, so that it misses no event. */
   on<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
   /**
@@ -539,6 +550,8 @@ export function createLibraryNara<Custom extends Service>(
     events: runtime.events,
     follow: runtime.follow,
     explainClout: (name) => gate.admit(runtime.apiOf(beliefsService).explainClout(name)),
+    cloutHistory: (name) => runtime.apiOf(beliefsService).cloutHistory(name, gate),
+    cloutAt: (atMs) => gate.admit({ scores: runtime.apiOf(beliefsService).cloutAt(atMs) }).scores,
     on(name: Subject, listener: Listener) {
       events.subscribe(name, { listener, isOnce: false });
       return controls;

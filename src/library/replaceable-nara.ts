@@ -173,6 +173,8 @@ export function createReplaceableNara<Custom extends Service>(
       return current.waitForHistory(options);
     },
     explainClout: (name) => current.explainClout(name),
+    cloutHistory: (name) => current.cloutHistory(name),
+    cloutAt: (atMs) => current.cloutAt(atMs),
     follow: (filter, options) =>
       keepStreaming(() => current.follow(filter, options), options?.signal),
     on: (name: unknown, listener: Listener) => addListener(name, listener, false),

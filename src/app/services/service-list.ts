@@ -14,6 +14,7 @@ import { naraCacheService } from "./nara-cache.ts";
 import { notificationsService } from "./notifications.ts";
 import { oneDeviceService } from "./one-device.ts";
 import { ownCloutService } from "./own-clout/own-clout.ts";
+import { pastCloutService } from "./own-clout/past-clout.ts";
 import { recallService } from "./recall/recall.ts";
 import { rockPaperScissorsService } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import { albumService } from "./user-data/album.ts";
@@ -32,6 +33,7 @@ export const appServices = [
   naraCacheService,
   appearancesService,
   ownCloutService,
+  pastCloutService,
   connectivityService,
   memoryService,
   recallService,

@@ -50,6 +50,7 @@ export type {
 } from "../services/friends/friends-view.ts";
 export type { MemoryView } from "../services/memory/memory.ts";
 export type { BlindSpot } from "../services/own-clout/blind-spots.ts";
+export type { CloutDeed, CloutMoment } from "../services/own-clout/clout-history.ts";
 export type { CloutLimit, CloutReason } from "../services/own-clout/clout-reasons.ts";
 export type {
   CloutOpinion,

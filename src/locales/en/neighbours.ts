@@ -230,6 +230,10 @@ export const clout = {
     counting: "being counted",
     offline: "counted once you're online",
   },
+  /** Follows a change, as in "▼ 5.3 since Sunday". `time` is a time of today, a weekday or a date. */
+  since: (daysAgo: number, time: string) => `since ${daysAgo === 1 ? "yesterday" : time}`,
+  /** Follows `since`, if no deed explains the change. */
+  byTime: { fading: ": it fades", earlier: ": earlier deeds count for more" },
   /** What the user can do to earn clout. */
   actions: {
     postcard: () => "Send a postcard",
@@ -245,8 +249,8 @@ export const clout = {
       `Your neighbours will count it, though your own nara is ${traits[trait]} to care.`,
   },
   rank: (place: number, naras: number) => `You're ${ordinal(place)} of ${naras} people.`,
-  unranked: (people: number) =>
-    `You're one of ${people} people. You get a place once you have more clout than another person.`,
+  unranked: (people: number, hasClout: boolean) =>
+    `You're one of ${people} people. You get a place once you have more ${hasClout ? "clout than another person" : "than 0, and more than another person"}.`,
   alone:
     "You're the only person here so far. You get a place once there's someone to compare with.",
   away: "asleep",

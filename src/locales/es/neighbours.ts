@@ -191,6 +191,8 @@ export const clout: typeof english.clout = {
     counting: "recuento en curso",
     offline: "se contará cuando te conectes",
   },
+  since: (daysAgo, time) => `desde ${[`las ${time}`, "ayer"][daysAgo] ?? `el ${time}`}`,
+  byTime: { fading: ": se va apagando", earlier: ": lo anterior cuenta más" },
   actions: {
     postcard: () => "Envía una postal",
     tease: (name) => phrase`Bromea con ${name}`,
@@ -204,8 +206,8 @@ export const clout: typeof english.clout = {
       `Contará para tus vecinos, aunque tu propio nara la olvide ${traits[trait]}.`,
   },
   rank: (place, naras) => `Ocupas el puesto ${place} entre ${naras} personas.`,
-  unranked: (people) =>
-    `Eres una de ${people} personas. Tendrás un puesto cuando superes en fama a otra persona.`,
+  unranked: (people, hasClout) =>
+    `Eres una de ${people} personas. Tendrás un puesto cuando ${hasClout ? "" : "pases de 0 y "}superes en fama a otra persona.`,
   alone:
     "Por ahora eres la única persona aquí. Tendrás un puesto cuando haya con quién compararte.",
   away: "duerme",

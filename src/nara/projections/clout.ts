@@ -49,9 +49,9 @@ export interface Clout {
   asOf(atS: number): PastClout;
   /**
    * Returns the terms of `asOf` as a function of the time. It groups the nara's events only once,
-   * and does not follow later changes.
+   * and does not follow later changes. An earlier `untilS` leaves out the events after it.
    */
-  replayOf(name: string): (atS: number) => CloutTerms;
+  replayOf(name: string): (atS: number, untilS?: number) => CloutTerms;
   /**
    * Returns the nara that an event credits, and the points before any limit. Returns undefined if
    * the event does not affect clout.
@@ -214,9 +214,9 @@ export function createClout(
 
   const replayOf: Clout["replayOf"] = (name) => {
     const groups = groupsOf(name);
-    return (atS) => {
+    return (atS, untilS = atS) => {
       const earlier = groups.flatMap(([weightClass, group]): WeighedGroup[] => {
-        const timesS = group.timesS.filter((timeS) => timeS <= atS);
+        const timesS = group.timesS.filter((timeS) => timeS <= untilS);
         return timesS.length > 0 ? [[weightClass, { ...group, timesS }]] : [];
       });
       return weigh(earlier, atS, limitsOf(name, personality, atS));

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { NeighbourView } from "../../app/view/view.ts";
 import { sampleNeighbour } from "../testing/sample-view.ts";
-import { buildLadder } from "./clout-ladder.ts";
+import { buildLadder, findMoves } from "./clout-ladder.ts";
 import type { NaraKind } from "./names.ts";
 import { countPeople, listPeople } from "./people.ts";
 
@@ -86,4 +86,16 @@ test("the ladder has a step for everybody whom the list of neighbours counts", (
       expect(countPeople(listPeople(view, kindOf))).toBe(steps.length);
     }),
   );
+});
+
+test("people move by the places that they have gained or lost, once anybody has had a place", () => {
+  const neighbours = ["bob", "eve", "dave"].map((name) => neighbour(name, "regular"));
+  const stepsOf = (points: Record<string, number>) => {
+    const scores = Object.entries(points).map(([name, points]) => ({ name, points }));
+    return buildLadder({ me, neighbours }, kindOf, scores).people;
+  };
+  const now = stepsOf({ eve: 9, bob: 5, dave: -0.2 });
+  const moves = findMoves(stepsOf({ ann: 7, bob: 6 }), now);
+  expect(Object.fromEntries(moves)).toEqual({ eve: 2, bob: 0, ann: -2, dave: 0 });
+  expect(findMoves(stepsOf({}), now).size).toBe(0);
 });

@@ -57,3 +57,28 @@ export function buildLadder(
     programs: stepsOf(programs.filter((nara) => nara.online === "ONLINE" || hasClout(nara))),
   };
 }
+
+/**
+ * Returns by how many places each person has risen. Those without a place on either ladder have not
+ * moved, and nobody has if the earlier ladder had no places.
+ */
+export function findMoves(
+  before: readonly CloutPlace[],
+  now: readonly CloutPlace[],
+): ReadonlyMap<string, number> {
+  if (!before.some(({ place }) => place > 0)) return new Map();
+  /** Those without a place share the first that is free. */
+  const placesIn = (steps: readonly CloutPlace[]) => {
+    const free = steps.filter(({ place }) => place > 0).length + 1;
+    return new Map(steps.map(({ name, place }) => [name, { place, rank: place || free }]));
+  };
+  const earlier = placesIn(before);
+  return new Map(
+    [...placesIn(now)].map(([name, { place, rank }]) => {
+      const then = earlier.get(name);
+      const move = then && (then.place || place) ? then.rank - rank : 0;
+      // Losing a place is no rise, and gaining one is no fall, however many others have one.
+      return [name, place === 0 ? Math.min(0, move) : then?.place ? move : Math.max(0, move)];
+    }),
+  );
+}

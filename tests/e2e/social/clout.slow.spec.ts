@@ -92,6 +92,15 @@ test("clout survives closing the page, and the clout sheet ranks only people", a
     await expect(myStep.locator("summary strong")).toHaveText(before);
     await myStep.locator("summary").click();
     await expect(myStep).toContainText(/thanks to postcards.*1 postcard/);
+
+    const chart = ladder.getByRole("slider", { name: "Clout over time" });
+    await expect(chart).toHaveAttribute("aria-valuetext", `Now: Clout ${before}. You lead.`);
+    await ladder.locator(".chart-mark").first().click({ force: true });
+    await expect(chart).toHaveAttribute("aria-valuetext", /You led\.$/);
+    await chart.press("End");
+    await expect(chart).toHaveAttribute("aria-valuetext", /^Now/);
+    await ladder.getByText("Show as a table").click();
+    await expect(ladder.getByRole("table")).toContainText("sent a postcard round (+");
     expect(await axeViolationsOf(page)).toEqual([]);
   } finally {
     await plaza.close();

@@ -257,6 +257,7 @@ async function playStory(): Promise<void> {
     const ids = ana.runtime.ledger.newest(500).map(({ id }) => [id]);
     const special: Record<string, unknown[][]> = {
       inspectInvitation: everybody.map(({ plant }) => [plant.invitationCode()]),
+      listCloutAt: [[[Number(clock.nowNs() / 1_000_000n)]]],
       explainEvent: fc.sample(fc.constantFrom(...ids), { seed: sightings.length, numRuns: 25 }),
     };
     const results: Record<string, unknown[]> = {};

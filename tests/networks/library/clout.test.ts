@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createGate } from "../../../src/app/gate/gate.ts";
 import { beliefsService } from "../../../src/library/beliefs.ts";
 import { createNara } from "../../../src/nara/nara.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
@@ -25,7 +26,13 @@ test("the beliefs include clout from before another nara's flood of postcards", 
   ).find(({ identity }) => isAttentive(identity.personality))!;
   bot.start();
   await village.clock.pass({ seconds: 20 });
-  const { explainClout } = bot.instance().runtime.apiOf(beliefsService);
+  const { explainClout, cloutAt, cloutHistory } = bot.instance().runtime.apiOf(beliefsService);
   expect(explainClout("ana").points).toBeGreaterThan(2);
   expect(explainClout("ben").points).toBeLessThan(2 * explainClout("ana").points);
+
+  const moments = cloutHistory("ana", createGate({ policy: () => "shown", tiesOf: () => ({}) }));
+  const { atMs, points } = moments.find(({ deed }) => deed?.topic === "postcard")!;
+  expect(cloutAt(atMs)[0]).toEqual({ name: "ana", points });
+  expect(cloutAt(atMs).map(({ name }) => name)).not.toContain("ben");
+  expect(moments.at(-1)?.points).toBeCloseTo(explainClout("ana").points, 9);
 });

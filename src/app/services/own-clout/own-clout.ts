@@ -25,6 +25,7 @@ import { historyService } from "../../../nara/services/history/history.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { cloutCauses } from "./clout-reasons.ts";
 import { createCloutReports } from "./clout-reports.ts";
+import { type CloutCount, cloutTrend, findTrend } from "./clout-trend.ts";
 import {
   explainOpinion,
   giverOf,
@@ -58,6 +59,8 @@ const updateDelayMs = 500;
  * many points.
  */
 const minVisibleDecay = 0.1;
+/** After a shorter absence, such as a reload, the visit goes on. */
+const minAbsenceMs = 3_600_000;
 /** The rows or the columns of one grid of opinions. */
 const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
 
@@ -77,6 +80,7 @@ export const ownCloutService = builtInService({
     const nowS = (): number => secondsOf(clock.nowNs());
     let state: "off" | "alone" | "fetching" | "following" = "off";
     let view: OwnCloutView | null = null;
+    let lastVisit: CloutCount | undefined;
     let isUpdateScheduled = false;
     let openExchanges = 0;
     const startedAtNs = clock.nowNs();
@@ -123,7 +127,12 @@ export const ownCloutService = builtInService({
       const { points = 0, cause } = summariseOpinion(giverNamed(me.name), me.name, nara) ?? {};
       const countedAtMs =
         view === null || validCountAtS() === undefined ? msOf(clock.nowNs()) : view.countedAtMs;
-      const next = { points, countedAtMs, cause, isCurrent: true };
+      const count = { points, countedAtMs };
+      // The trend changes only with the figure.
+      const isCounted =
+        view?.isCurrent && view.countedAtMs === countedAtMs && view.points === points;
+      const trend = isCounted ? view?.trend : findTrend(count, lastVisit, nara);
+      const next = { ...count, cause, trend, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
       nara.viewChanged();
@@ -194,6 +203,10 @@ export const ownCloutService = builtInService({
       follow(last: OwnCloutView | undefined): void {
         state = "alone";
         view = last === undefined ? null : { ...last, isCurrent: false };
+        lastVisit =
+          last && msOf(clock.nowNs()) - last.countedAtMs >= minAbsenceMs
+            ? { points: last.points, countedAtMs: last.countedAtMs }
+            : last?.trend?.change?.since;
         if (view === null && nara.identity.isNewborn) beginFollowing();
         nara.viewChanged();
         neighbourChanged();
@@ -280,6 +293,7 @@ export const ownCloutView = v.object({
   countedAtMs: v.number(),
   /** The main reason for the points, if there is one. */
   cause: v.optional(v.picklist(cloutCauses)),
+  trend: v.optional(cloutTrend),
   /** False while the values are from the previous run, because no neighbour has responded yet. */
   isCurrent: v.boolean(),
 });

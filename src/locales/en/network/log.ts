@@ -178,6 +178,7 @@ export const log = {
     offline: "offline",
     unknown: "unknown",
     none: "no change to clout, status or uptime",
+    scripted: "none: the residents' jokes for visitors are scripted, so they earn no clout",
     forgotten: "this event is no longer in memory",
     dropped: (reason: string) => `not stored: ${reason}`,
     filtered: (me: ShownName, trait: keyof Personality, value: number) =>

@@ -157,6 +157,7 @@ export const log: typeof english.log = {
     offline: "sin conexión",
     unknown: "sin datos",
     none: "no cambia la fama, el estado ni el tiempo en línea",
+    scripted: "ninguno: las bromas de los residentes a las visitas siguen un guion, y no dan fama",
     forgotten: "este evento ya no está en la memoria",
     dropped: (reason) => `no se guardó: ${reason}`,
     filtered: (me, trait, value) =>

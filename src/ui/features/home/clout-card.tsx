@@ -1,8 +1,9 @@
-/** Home's clout card: the nara's own clout, who thinks most and least of it, and how to earn some. */
+/** Home's clout card: the nara's own clout and its trend, who thinks most and least of it, and how to earn some. */
 
 import { createMemo, Index, Show } from "solid-js";
 import { tenthsOf } from "../../../app/base/rounding.ts";
 import type { LastOpinion } from "../../../app/device/visits.ts";
+import { daysBetween } from "../../../app/gate/days.ts";
 import type { CloutOpinion } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { listBlindSpots, maxBootstrapPeers } from "../../../worker/protocol.ts";
@@ -15,7 +16,13 @@ import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { useNextCreditMs } from "../post/album-items.ts";
-import { type CloutAction, chooseCloutAction, cloutStateOf, findExtremes } from "./clout-model.ts";
+import {
+  type CloutAction,
+  chooseCloutAction,
+  cloutStateOf,
+  drawLine,
+  findExtremes,
+} from "./clout-model.ts";
 
 /**
  * The card does not poll. But news takes a while to reach the neighbours, so after it has opened or
@@ -33,7 +40,7 @@ export const CloutCard = () => (
   </div>
 );
 
-/** Shows the clout that the nara gives itself, and its main cause. Links to the ladder. */
+/** Shows the clout that the nara gives itself, and its change or else its main cause. Links to the ladder. */
 const OwnClout = () => {
   const { view } = usePage().client;
   const texts = useTexts("clout");
@@ -43,8 +50,10 @@ const OwnClout = () => {
     return blindSpot ? texts.ownObjection(blindSpot.trait) : texts.ownOpinion;
   };
   const mark = (which = state()) => (which === "current" ? undefined : texts.states[which]);
+  const change = useCloutChange();
   const note = () => {
     const { points = 0, cause } = view.clout ?? {};
+    if (change()) return change();
     if (tenthsOf(points) === 0) return undefined;
     return cause && texts.because({ cause }, false);
   };
@@ -59,7 +68,14 @@ const OwnClout = () => {
       <span class="fact-value" data-clout={state()} aria-busy={!view.clout?.isCurrent}>
         {view.clout ? formatPoints(view.clout.points) : "…"}
       </span>{" "}
-      <span class="clout-notes">
+      <Show when={view.clout?.trend?.line}>
+        {(line) => (
+          <svg class="clout-line" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+            <polyline points={drawLine(line())} />
+          </svg>
+        )}
+      </Show>
+      <span class="clout-notes" classList={{ "has-change": change() !== undefined }}>
         <span class="clout-source">{mark() ?? whoseOpinion()}</span>{" "}
         <Show when={note()}>
           {(text) => (
@@ -72,6 +88,28 @@ const OwnClout = () => {
     </Link>
   );
 };
+
+/** Says how the nara's own clout has changed since the last visit, and why. */
+export function useCloutChange(): () => string | undefined {
+  const { client, now } = usePage();
+  const texts = useTexts("clout");
+  const dates = useTexts("dates");
+  return () => {
+    const { points = 0, trend } = client.view.clout ?? {};
+    if (trend?.change === undefined) return undefined;
+    const { since, why } = trend.change;
+    const atMs = since.countedAtMs;
+    const days = daysBetween(atMs, now());
+    const day = days < 7 ? dates.longWeekday(atMs) : dates.shortDate(atMs);
+    const tenths = tenthsOf(points) - tenthsOf(since.points);
+    const amount = `${tenths > 0 ? "▲" : "▼"}\u00a0${Math.abs(tenths) / 10}`;
+    const reason =
+      why === "fading" || why === "earlier"
+        ? texts.byTime[why]
+        : `, ${texts.because({ cause: why }, false)}`;
+    return `${amount} ${texts.since(days, days < 1 ? dates.time(atMs) : day)}${reason}`;
+  };
+}
 
 /**
  * Shows who thinks most and least of the user's nara, once somebody thinks well of it. While the nara

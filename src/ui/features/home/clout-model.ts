@@ -16,6 +16,14 @@ export function cloutStateOf(
   return clout.isCurrent && !isCutOff ? "current" : "lastKnown";
 }
 
+/** Returns the corners of a line in a unit square. The scale includes 0, so a small change looks small. */
+export function drawLine(line: readonly number[]): string {
+  const [low, high] = [Math.min(0, ...line), Math.max(1, ...line)];
+  return line
+    .map((points, at) => [at / (line.length - 1), (high - points) / (high - low)])
+    .join(" ");
+}
+
 /**
  * Returns the highest and the lowest opinion, or only one if they look the same. Estimates count
  * only if there are too few reported opinions to compare.

@@ -1,11 +1,12 @@
 /**
- * The clout dialog: a leaderboard of naras, drawn as a ladder, with the reasons for each
- * nara's clout.
+ * The clout dialog: the chart of the user's clout, and a leaderboard of naras, drawn as a ladder,
+ * with the reasons for each nara's clout.
  */
 
-import { createComputed, createSignal, For, Show } from "solid-js";
+import { createComputed, createMemo, createSignal, For, Show } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import { tenthsOf } from "../../../app/base/rounding.ts";
+import { dayMs } from "../../../app/gate/days.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
@@ -18,19 +19,27 @@ import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
-import { buildLadder, type CloutLadder, type CloutPlace } from "../../naras/clout-ladder.ts";
+import {
+  buildLadder,
+  type CloutLadder,
+  type CloutPlace,
+  findMoves,
+} from "../../naras/clout-ladder.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
-import { CloutSuggestion } from "../home/clout-card.tsx";
+import { CloutSuggestion, useCloutChange } from "../home/clout-card.tsx";
+import { WithCloutChart } from "./load-clout-chart.ts";
 import "./neighbours.css";
 
 /** The number of steps that each part of the ladder shows at first. */
 const initialCounts = { people: 10, passersBy: 3, programs: 10 };
 
+const hourMs = 3_600_000;
+
 const hasNonZeroScore = (steps: readonly CloutPlace[]): boolean =>
   steps.some(({ points }) => tenthsOf(points) !== 0);
 
 export const Clout = () => {
-  const { client, names } = usePage();
+  const { client, names, now } = usePage();
   const texts = useTexts("clout");
   const options = { refetchOn: () => client.view.clout, pollIntervalMs: 10_000, key: "name" };
   const scores = createQuery("listClout", () => [], options);
@@ -42,6 +51,16 @@ export const Clout = () => {
   createComputed(() =>
     setLadder(reconcile(buildLadder(client.view, names.kindOf, shown() ?? []), { key: "name" })),
   );
+  const yesterday = createQuery(
+    "listCloutAt",
+    () => [shown() ? [now() - (now() % hourMs) - dayMs] : []],
+    { key: "name" },
+  );
+  const moves = createMemo(() => {
+    const before = buildLadder(client.view, names.kindOf, yesterday.value()?.[0]?.scores ?? []);
+    return findMoves(before.people, ladder.people);
+  });
+  const change = useCloutChange();
   const hasClout = () => Object.values(ladder).some(hasNonZeroScore);
   const needsClout = (): boolean =>
     tenthsOf(client.view.clout?.points ?? 0) <= 0 && !client.view.preferences.readOnly;
@@ -51,7 +70,7 @@ export const Clout = () => {
     if (!shown()) return scores.error() ?? texts.catchingUp;
     const place = ladder.people.find(({ name }) => name === client.view.me.name)?.place;
     const { length } = ladder.people;
-    const unranked = length > 1 ? texts.unranked(length) : texts.alone;
+    const unranked = length > 1 ? texts.unranked(length, tenthsOf(clout.points) > 0) : texts.alone;
     const rank = place ? texts.rank(place, length) : unranked;
     return scores.error() ?? (hasClout() ? rank : texts.nobodyHasClout);
   };
@@ -60,6 +79,25 @@ export const Clout = () => {
       <p class="story-line" role="status">
         {status()}
       </p>
+      <Show when={shown() && client.view.clout?.trend && client.view.clout}>
+        {(clout) => (
+          <div class="clout-history">
+            <p>
+              <strong>{formatPoints(clout().points)}</strong> {change()}
+            </p>
+            <WithCloutChart>
+              {(views) => (
+                <views.CloutChart
+                  texts={views.texts}
+                  name={client.view.me.name}
+                  points={clout().points}
+                  scores={shown() ?? []}
+                />
+              )}
+            </WithCloutChart>
+          </div>
+        )}
+      </Show>
       <Show when={shown() && needsClout()}>
         <div class="clout-opinions">
           <CloutSuggestion />
@@ -70,7 +108,10 @@ export const Clout = () => {
         <NetworkLink select={{ tab: "opinions" }}>{texts.seeOpinions}</NetworkLink>
       </p>
       <Show when={hasClout()}>
-        <Ladder steps={ladder.people} initialCount={initialCounts.people} />
+        <Ladder steps={ladder.people} initialCount={initialCounts.people} moves={moves()} />
+        <Show when={[...moves().values()].some(Boolean)}>
+          <WithCloutChart>{({ texts }) => <p class="help">{texts.movesHelp}</p>}</WithCloutChart>
+        </Show>
         <For each={["passersBy", "programs"] as const}>
           {(part) => (
             <Show when={hasNonZeroScore(ladder[part])}>
@@ -88,6 +129,7 @@ export const Clout = () => {
 const Ladder = (props: {
   readonly steps: readonly CloutPlace[];
   readonly initialCount: number;
+  readonly moves?: ReadonlyMap<string, number>;
 }) => {
   const { me } = usePage().client.view;
   const isMine = ({ name }: CloutPlace): boolean => name === me.name;
@@ -96,7 +138,13 @@ const Ladder = (props: {
       {(shown) => (
         <ol class="ladder" classList={{ unranked: props.steps.every(({ place }) => place === 0) }}>
           <Rows each={shown()}>
-            {(step) => <Step step={step} highest={props.steps[0]?.points ?? 0} />}
+            {(step) => (
+              <Step
+                step={step}
+                highest={props.steps[0]?.points ?? 0}
+                move={props.moves?.get(step.name)}
+              />
+            )}
           </Rows>
         </ol>
       )}
@@ -105,7 +153,11 @@ const Ladder = (props: {
 };
 
 /** One row of the leaderboard. It expands to explain the score. */
-const Step = (props: { readonly step: CloutPlace; readonly highest: number }) => {
+const Step = (props: {
+  readonly step: CloutPlace;
+  readonly highest: number;
+  readonly move: number | undefined;
+}) => {
   const { client, appearanceOf } = usePage();
   const { shownName } = usePage().names;
   const texts = useTexts("clout");
@@ -119,7 +171,14 @@ const Step = (props: { readonly step: CloutPlace; readonly highest: number }) =>
         <summary>
           <Face name={props.step.name} size={44} />
           <span class="step-name">
-            <NaraName name={props.step.name} /> {isMine() && texts.you}
+            <NaraName name={props.step.name} /> {isMine() && texts.you}{" "}
+            <Show when={props.move}>
+              {(places) => (
+                <WithCloutChart>
+                  {({ Move, texts }) => <Move texts={texts} places={places()} />}
+                </WithCloutChart>
+              )}
+            </Show>
             <Show when={isAway()}>
               <small class="hidden">{texts.away}</small>
             </Show>

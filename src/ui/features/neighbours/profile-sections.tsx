@@ -19,6 +19,7 @@ import { Stories, unreadMailOf, useStories } from "../home/diary.tsx";
 import { latestFirst } from "../home/diary-sections.ts";
 import type { Story } from "../home/diary-stories.ts";
 import { useAlbum } from "../post/album-items.ts";
+import { WithCloutChart } from "./load-clout-chart.ts";
 import type { ProfileSubject } from "./profile-subject.ts";
 import { describeSharedHistory } from "./shared-history.ts";
 
@@ -76,6 +77,25 @@ export const AuraAndClout = (props: {
     </Show>
   );
 };
+
+/** Shows the chart of a nara that has clout. */
+export const CloutOverTime = (props: { readonly name: string; readonly life: LifeDescription }) => (
+  <Show when={props.life?.scores?.some(({ name, points }) => name === props.name && points !== 0)}>
+    <WithCloutChart>
+      {({ CloutChart, texts }) => (
+        <section class="stack" aria-label={texts.title}>
+          <h3>{texts.title}</h3>
+          <CloutChart
+            texts={texts}
+            name={props.name}
+            points={props.life?.points ?? 0}
+            scores={props.life?.scores ?? []}
+          />
+        </section>
+      )}
+    </WithCloutChart>
+  </Show>
+);
 
 /** A titled section of the profile. CSS hides the section while it contains no list item. */
 const Section = (props: ParentProps<{ readonly title: string }>) => (

@@ -28,6 +28,7 @@ import {
 } from "./profile-actions.tsx";
 import {
   AuraAndClout,
+  CloutOverTime,
   createLifeQuery,
   FriendHistory,
   Lately,
@@ -80,6 +81,7 @@ const ProfileDialog = ({ subject }: { readonly subject: ProfileSubject }) => {
         <NeighbourHistory name={name()} isPersonalityKnown={!lacksAppearance()} />
       </Show>
       <Show when={isKnown() && relation() !== "deleted"}>
+        <CloutOverTime name={name()} life={life()} />
         <LifeFacts life={life()} />
         <div class="buttons">
           <ShareNara name={name()} />

@@ -149,7 +149,9 @@ export const ItemDetails = (props: DetailsProps) => {
     if ("reason" in item) return [explainDrop(item, wording)];
     if (explanation === undefined) return ["…"];
     if (explanation === null) return [texts.effects.forgotten];
-    if (explanation.effects.length === 0) return [texts.effects.none];
+    const isScripted =
+      explanation.type === "tease" && names.kindOf(explanation.actor) === "resident";
+    if (explanation.effects.length === 0) return [texts.effects[isScripted ? "scripted" : "none"]];
     return explanation.effects.map((effect) => describeEffect(effect, wording));
   };
   const route = ({ item, copies, wording }: DetailsProps): ShownText =>
