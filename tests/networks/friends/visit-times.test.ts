@@ -18,7 +18,7 @@ async function showAbout(name: string, page: AppNara, { during }: SleepyVillage)
     entries,
     events: await Promise.all(entries.map(({ id }) => unwrap(page.explainEvent(id)))),
     describeLife,
-    listCloutMoments: await during(unwrap(page.listCloutMoments(name)), 1),
+    listCloutMoments: await unwrap(page.listCloutMoments(name)),
     describeUptime: await unwrap(page.describeUptime(name)),
     explainBeliefs: await unwrap(page.explainBeliefs(name, 0)),
     explainOpinion: await unwrap(page.explainOpinion(page.view().me.name, name)),
