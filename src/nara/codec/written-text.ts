@@ -151,16 +151,13 @@ const spaces = /[^\S\u202f]+/gu;
  * is free text that a user gives to a nara, and is neither unique nor verified.
  */
 export function cleanNickname(text: string): string {
-  const line = toLine(text);
+  const line = cleanText(text.replace(strayZeroWidthSpace, "")).replace(spaces, " ");
   return isBlank(line) ? "" : cutText(line, nicknameLimit).trimEnd();
 }
 
-/** Returns why `cleanNickname` would drop or truncate a text, if it would. "" means no nickname. */
+/** Returns why a typed nickname is refused, so that `cleanNickname` never drops or truncates one. */
 export function validateNickname(text: string): "blank" | "long" | undefined {
-  const line = toLine(text);
+  const line = cleanText(text);
   if (text !== "" && isBlank(line)) return "blank";
   return cutText(line, nicknameLimit) === line ? undefined : "long";
 }
-
-const toLine = (text: string): string =>
-  cleanText(text.replace(strayZeroWidthSpace, "")).replace(spaces, " ");
