@@ -125,7 +125,7 @@ const naraFilesForPages = sources(
   "app/activity/(?:activity|journeys).ts",
   "app/view/(?:absent-neighbour|album-items|view-parts).ts",
   "app/base/(?:appearance-schema|characters|rounding).ts",
-  "app/gate/(?:days|regulars|standing).ts",
+  "app/gate/(?:days|precedence|regulars|standing).ts",
   "app/services/dreams/places.ts",
   "app/services/friends/letter-limit.ts",
   "app/services/recall/event-filter.ts",

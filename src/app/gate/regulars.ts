@@ -6,7 +6,7 @@
 const maxShortStayMs = 15 * 60_000;
 
 /** The times of a nara's first and latest appearance, in Unix milliseconds, or 0 if unknown. */
-interface Stay {
+export interface Stay {
   readonly firstSeenAtMs: number;
   readonly lastSeenAtMs: number;
   /** What the exact times said, if the gate has rounded them to days. */

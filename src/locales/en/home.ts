@@ -101,6 +101,8 @@ export const diary = {
   quoted: (words: Phrase) => phrase`“${words}”`,
   /** Marks a tease that another user's nara sent autonomously. */
   ownIdea: (joke: Phrase) => phrase`unprompted: ${joke}`,
+  folded: (count: number, areResidents: boolean) =>
+    `${count} ${count === 1 ? "thing" : "things"} from ${areResidents ? "the residents" : "other naras"}`,
   flood: "lots of teases and waves from newcomers",
   postcardHome: "your postcard is back",
   postcardPassedOn: (name: ShownName) => phrase`a postcard passed on by ${name}`,

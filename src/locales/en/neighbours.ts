@@ -22,6 +22,8 @@ export const neighbours = {
   /** Both numbers include the user. */
   people: (all: number, awake: number) =>
     all === 1 ? "1 person (you)" : `${all} people, ${awake === 1 ? "only you" : awake} awake`,
+  faded:
+    "You were away for a while, and neighbours who haven't visited for a week have faded from memory. They reappear when they come back.",
   clout: "Clout",
   choose: "Choose a neighbour to wave, tease or play.",
   search: "Search by name",
@@ -29,7 +31,7 @@ export const neighbours = {
   none: "No one yet. Neighbours show up here when they say howdy.",
   cutOff: "You're offline, so you can't see who's around.",
   kinds: {
-    person: { title: "People", help: "Visiting, just like you." },
+    awake: { title: "People", help: "Visiting, just like you." },
     unknown: { title: "New faces", help: "They haven't introduced themselves yet." },
     resident: { title: "Residents", help: "They live here all year round." },
     program: { title: "Other naras", help: "They run on their own, with no one at the keyboard." },

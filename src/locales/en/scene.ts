@@ -36,6 +36,7 @@ export const scene = {
     flower: "A flower! Its seed sprouts tomorrow.",
   },
   noNews: "Looking for neighbours…",
+  quiet: "All is quiet on the hill.",
   /** Buttons with which the user can reply to a scene. */
   replies: {
     tease: "Tease back",

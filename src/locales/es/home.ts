@@ -96,6 +96,8 @@ export const diary: typeof english.diary = {
   },
   quoted: (words) => phrase`«${words}»`,
   ownIdea: (joke) => phrase`por su cuenta: ${joke}`,
+  folded: (count, areResidents) =>
+    `${count} ${count === 1 ? "cosa" : "cosas"} de ${areResidents ? "los residentes" : "otros naras"}`,
   flood: "muchas bromas y saludos de gente nueva",
   postcardHome: "volvió tu postal",
   postcardPassedOn: (name) => phrase`una postal reenviada por ${name}`,

@@ -13,9 +13,11 @@ export const neighbours: typeof english.neighbours = {
   search: "Buscar por nombre",
   found: (count) => (count === 1 ? "1 resultado" : `${count} resultados`),
   none: "Todavía no hay nadie. Los vecinos aparecen aquí cuando saludan.",
+  faded:
+    "Estuviste un tiempo fuera, y los vecinos que llevan una semana sin venir se han desvanecido de la memoria. Reaparecen cuando vuelven.",
   cutOff: "Sin conexión no puedes ver quién anda por aquí.",
   kinds: {
-    person: { title: "Personas", help: "Están de visita, como tú." },
+    awake: { title: "Personas", help: "Están de visita, como tú." },
     unknown: { title: "Caras nuevas", help: "Aún no se han presentado." },
     resident: { title: "Residentes", help: "Viven aquí todo el año." },
     program: { title: "Otros naras", help: "Funcionan solos, sin nadie al teclado." },

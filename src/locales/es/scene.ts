@@ -29,6 +29,7 @@ export const scene: typeof english.scene = {
     flower: "¡Una flor! Su semilla brota mañana.",
   },
   noNews: "Buscando vecinos…",
+  quiet: "Todo está tranquilo en la colina.",
   replies: {
     tease: "Devolver la broma",
     wave: "Devolver el saludo",

@@ -4,6 +4,7 @@
  */
 
 import { createMemo } from "solid-js";
+import { roleOf, sortByRole } from "../../app/gate/precedence.ts";
 import { maskedName } from "../../app/gate/standing.ts";
 import { browserBadge } from "../../app/view/absent-neighbour.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
@@ -31,6 +32,10 @@ import {
  */
 export type NaraKind = "me" | "person" | "resident" | "program" | "unknown";
 
+/** Returns whether a user runs a nara of this kind, or undefined if that is not known. */
+export const hasUser = (kind: NaraKind): boolean | undefined =>
+  kind === "unknown" ? undefined : kind === "me" || kind === "person";
+
 /** Looks up how the page names and classifies naras. */
 export interface NaraNames {
   /**
@@ -55,8 +60,8 @@ export interface NaraNames {
    * numbered, nickname or character. Ignores case, accents and word order. Blank text matches all.
    */
   namesMatching(text: string): readonly string[];
-  /** Moves the naras of users before all others. The sort is stable. */
-  peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
+  /** Sorts naras that are awake by their role. The sort is stable. */
+  peopleFirst<Item extends { readonly name: string }>(items: readonly Item[]): Item[];
 }
 
 export interface KnownNara extends NamedNara {
@@ -73,7 +78,7 @@ export const isNotableOwnIdea = (
     actor = "",
   }: { readonly isOwnIdea?: boolean | undefined; readonly actor?: string },
   kindOf: NaraNames["kindOf"],
-): boolean => isOwnIdea && !["resident", "program"].includes(kindOf(actor));
+): boolean => isOwnIdea && hasUser(kindOf(actor)) !== false;
 
 /** Both fields come from the server, so no nara can claim to be a resident. */
 export const isResident = ({
@@ -108,8 +113,6 @@ export function namesOf(naras: readonly KnownNara[], somebody = maskedName): Nar
   const shownName = (nara: string | NamedNara): ShownName =>
     (typeof nara === "string" && shownByName.get(nara)) || nameAmong(index, nara);
   const kindOf = (name: string): NaraKind => byName.get(name)?.kind ?? "unknown";
-  const rank = (item: string | { readonly name: string }): number =>
-    ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
 
   let forWebsites: NaraNames | undefined;
   return {
@@ -129,7 +132,8 @@ export function namesOf(naras: readonly KnownNara[], somebody = maskedName): Nar
       naras
         .filter((nara) => matchesSearch(nara, text, shownName(nara.name)))
         .map(({ name }) => name),
-    peopleFirst: (items) => items.toSorted((a, b) => rank(a) - rank(b)),
+    peopleFirst: (items) =>
+      sortByRole(items, ({ name }) => roleOf({ hasUser: hasUser(kindOf(name)), isAwake: true })),
   };
 }
 

@@ -5,9 +5,9 @@
  * are a friend from this village. Any other person who has left is a passer-by. Residents and other
  * programs are neither.
  */
-import { isRegular } from "../../app/gate/regulars.ts";
+import { type Role, roleOf } from "../../app/gate/precedence.ts";
 import type { FriendView, NeighbourView } from "../../app/view/view.ts";
-import type { NaraNames } from "./names.ts";
+import { hasUser, type NaraNames } from "./names.ts";
 import { sortNeighbours } from "./neighbour-list.ts";
 
 /** The other people of a village. Sleepers and passers-by are listed most recently seen first. */
@@ -22,21 +22,31 @@ export interface PeopleSource {
   readonly friends?: { readonly all: readonly Pick<FriendView, "key" | "elsewhere">[] };
 }
 
-export function listPeople(
-  { neighbours, friends }: PeopleSource,
+/** Returns a lookup of the neighbours' roles, which decide their order on every screen. */
+export function rolesIn(
+  { friends }: PeopleSource,
   kindOf: NaraNames["kindOf"],
-): People {
-  const friendsByKey = new Map(friends?.all.map((friend) => [friend.key, friend]));
+): (nara: NeighbourView) => Role {
+  const friendKeys = new Set(friends?.all.map(({ key }) => key));
+  return (nara) =>
+    roleOf({
+      hasUser: hasUser(kindOf(nara.name)),
+      isAwake: nara.online === "ONLINE",
+      isFriend: friendKeys.has(nara.publicKey),
+      stay: nara,
+    });
+}
+
+export function listPeople(source: PeopleSource, kindOf: NaraNames["kindOf"]): People {
+  const role = rolesIn(source, kindOf);
+  const elsewhere = new Set(source.friends?.all.flatMap((one) => (one.elsewhere ? one.key : [])));
   const groupOf = (nara: NeighbourView): keyof People | undefined => {
-    const [kind, friend] = [kindOf(nara.name), friendsByKey.get(nara.publicKey)];
-    // A nara that has left before its first newspaper was a page that somebody closed at once.
-    if (kind === "unknown" && nara.online !== "ONLINE") return "passersBy";
-    if (kind !== "person" || friend?.elsewhere) return undefined;
-    if (nara.online === "ONLINE") return "awake";
-    return friend !== undefined || isRegular(nara) ? "sleepers" : "passersBy";
+    if (role(nara) === "passerBy") return "passersBy";
+    if (kindOf(nara.name) !== "person" || elsewhere.has(nara.publicKey)) return undefined;
+    return nara.online === "ONLINE" ? "awake" : "sleepers";
   };
   const people: Record<keyof People, NeighbourView[]> = { awake: [], sleepers: [], passersBy: [] };
-  for (const nara of sortNeighbours(neighbours)) {
+  for (const nara of sortNeighbours(source.neighbours)) {
     const group = groupOf(nara);
     if (group !== undefined) people[group].push(nara);
   }

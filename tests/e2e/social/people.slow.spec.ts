@@ -54,11 +54,18 @@ test("users are listed before residents, by their nicknames", async ({ browser }
   await expect(profile.getByRole("list", { name: "Lately" })).toContainText("you tease Mochi");
   expect(await axeViolationsOf(ben)).toEqual([]);
 
-  // The residents' welcome adds rows above the tease at any moment.
   const tease = latestEvents(mochi).filter({ hasText: "Ben teases you" }).first();
   await expect(tease).toBeVisible({ timeout: 60_000 });
   await expect(tease).not.toContainText("unprompted");
-  await expect(latestEvents(mochi).nth(2)).toBeVisible();
+  // Rows that were already in view stay there, so Home is opened anew.
+  await navigateTo(mochi, "Neighbours");
+  await navigateTo(mochi, "Home");
+  const diary = mochi.getByRole("region", { name: "Diary" });
+  const fromResidents = diary.getByRole("list", { name: /from the residents$/ });
+  await expect(fromResidents).toBeHidden();
+  await diary.getByText(/^\d+ things? from the residents$/).click();
+  await expect(fromResidents.getByRole("listitem").first()).toBeVisible();
+  expect(await axeViolationsOf(mochi)).toEqual([]);
   await tease.getByRole("link").press("Enter");
   await expect(mochi.getByRole("dialog", { name: "Ben zebra-2" })).toBeVisible();
 });

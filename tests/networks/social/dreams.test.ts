@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import { characters } from "../../../src/app/base/characters.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
+import { browserHost } from "../../support/lively-village.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
 
 const firstDay = 20_000;
@@ -111,15 +112,46 @@ test("a friend appears in the next dream, and receives its picture in a letter",
 test("a stranger's nickname is never stored in a dream", async () => {
   const { visit, open, close, done, clock, residents } = await startDreamNetwork();
   for (const resident of residents) void resident.stop();
-  const stranger = await open("mallory");
+  const stranger = await open("mallory", { host: browserHost });
   await done(stranger.setPreferences({ nickname: "something rude" }));
   const ana = await visit("ana", firstDay);
-  await clock.pass({ minutes: 3 });
+  await clock.pass({ minutes: 20 });
   expect(ana.neighbour("mallory")?.status.nickname).toBe("something rude");
   await done(ana.takeNap());
   expect(dreamOf(ana)?.companions).toMatchObject([{ name: "mallory" }]);
   expect(await done(ana.exportUserData())).not.toContain("rude");
   await close(ana);
+});
+
+test("a passer-by is in no dream, even after a tease, and a regular is", async () => {
+  const { visit, open, close, done, clock } = await startDreamNetwork();
+  await open("regular", { host: browserHost });
+  const before = await visit("ana", firstDay);
+  await clock.pass({ minutes: 20 });
+  const passerBy = await open("passer-by", { host: browserHost });
+  await clock.pass({ minutes: 2 });
+  await done(passerBy.tease("ana"));
+  await done(before.rememberCompany());
+  await close(passerBy);
+  await close(before);
+  const names = new Set<string>();
+  for (let day = 1; day <= 6; day++) {
+    const ana = await visit("ana", firstDay + day);
+    for (const { name } of dreamOf(ana)!.companions) names.add(name);
+    await close(ana);
+  }
+  expect([names.has("regular"), names.has("passer-by")]).toEqual([true, false]);
+});
+
+test("a visit after a week or more is a return", async () => {
+  const { open, done } = await startDreamNetwork();
+  const ana = await open("ana");
+  const returns = [];
+  for (const day of [0, 6, 13, 14, 30]) {
+    await done(ana.growPlant(firstDay + day));
+    returns.push((ana.view().plant.returnDay ?? firstDay) - firstDay);
+  }
+  expect(returns).toEqual([0, 0, 13, 13, 30]);
 });
 
 test("each of 30 daily visits adds a new item, and nothing is lost after two weeks away", async () => {

@@ -12,13 +12,15 @@ import { ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { parseJsonAs } from "../../../nara/base/schemas.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
-import { isOnline } from "../../../nara/neighbours/neighbour.ts";
+import { browserBadge } from "../../../nara/identity/flair.ts";
+import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { appPorts } from "../../base/app-ports.ts";
 import { characterName, findCharacter } from "../../base/characters.ts";
 import { awaitsConnection } from "../../base/server-api.ts";
+import { type Role, roleOf, sortByRole } from "../../gate/precedence.ts";
 import { collection } from "../../user-data/records.ts";
 import { type UserData, userDataService } from "../../user-data/user-data.ts";
 import { listFriends } from "../friends/contacts.ts";
@@ -230,8 +232,8 @@ function parseCompanion(candidate: Companion): Companion | undefined {
 }
 
 /**
- * Returns the neighbours that this nara interacted with most recently, followed by other online
- * neighbours. Only the server's residents get a nickname, because dreams are stored permanently and
+ * Returns the neighbours that this nara has interacted with or that are online, by role and then by
+ * their latest interaction. Passers-by are left out. Only the server's residents get a nickname, because dreams are stored permanently and
  * a stranger's nickname is unmoderated text.
  */
 function currentCompany(nara: ServiceContext, gate: NaraGate): Companion[] {
@@ -242,11 +244,21 @@ function currentCompany(nara: ServiceContext, gate: NaraGate): Companion[] {
       if (event.tsNs > (lastContactNs.get(name) ?? 0n)) lastContactNs.set(name, event.tsNs);
   }
   const contactOf = ({ name }: { readonly name: string }): bigint => lastContactNs.get(name) ?? 0n;
-  return nara
+  // A dream is for ever, so a person who is awake has the role that they would have if they left now.
+  const role = ({ status, life }: Neighbour): Role =>
+    roleOf({
+      hasUser: status.flair.includes(browserBadge),
+      isAwake: false,
+      stay: { firstSeenAtMs: life.startTimeS * 1000, lastSeenAtMs: life.lastSeenS * 1000 },
+    });
+  const met = nara
     .neighbours()
     .filter((neighbour) => isOnline(neighbour) || lastContactNs.has(neighbour.name))
-    .filter(({ name }) => gate.admitItem({ name }))
-    .sort((a, b) => Number(contactOf(b) - contactOf(a)))
+    .filter(
+      (neighbour) => role(neighbour) !== "passerBy" && gate.admitItem({ name: neighbour.name }),
+    )
+    .sort((a, b) => Number(contactOf(b) - contactOf(a)));
+  return sortByRole(met, role)
     .flatMap(({ name, status }) => {
       const isBootstrapPeer = nara.trust.tierOf(name) === "bootstrap";
       const character = isBootstrapPeer

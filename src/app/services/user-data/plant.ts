@@ -16,13 +16,29 @@ import { userDataService } from "../../user-data/user-data.ts";
  */
 export const plantDays = collection("plant-days", v.literal(true), { isAutomatic: true });
 
+/** A nara forgets a neighbour that has been away for this long (nara/life/lives.ts). */
+const longAbsenceDays = 7;
+
+export interface PlantView {
+  readonly steps: number;
+  /** The latest day on which the user came back after a week or more, if they ever did. */
+  readonly returnDay?: number;
+}
+
+function viewOf(visitDays: readonly number[]): PlantView {
+  const returnDay = visitDays
+    .toSorted((a, b) => a - b)
+    .findLast((day, index, days) => day - (days[index - 1] ?? day) >= longAbsenceDays);
+  return { steps: Math.max(0, visitDays.length - 1), ...(returnDay && { returnDay }) };
+}
+
 export const plantService = service({
   name: "plant",
   needs: { userData: userDataService },
   setup(nara, { userData }) {
     userData.watch(plantDays, nara.viewChanged);
     return {
-      views: { plant: () => ({ steps: Math.max(0, userData.ids(plantDays).length - 1) }) },
+      views: { plant: () => viewOf(userData.ids(plantDays).map(Number)) },
       commands: {
         /** Records a visit on this day (days since 1970-01-01). Idempotent. */
         growPlant: command({

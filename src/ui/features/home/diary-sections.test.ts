@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createCut } from "../../base/cut.ts";
 import { dayOf } from "../../context/time.ts";
@@ -22,7 +23,7 @@ const newCut = () => createCut<DiaryStory>(({ id }) => id);
 
 /** Returns the headings and the rows, from top to bottom. */
 const read = (...stories: DiaryStory[]) =>
-  [...groupIntoSections(stories, today, newCut())].flatMap(([section, rows]) => [
+  [...groupIntoSections(stories, today, newCut())].flatMap(([section, { rows }]) => [
     section,
     ...rows.map(({ id }) => id),
   ]);
@@ -63,7 +64,30 @@ test("a busy day is shortened, but keeps every pinned story", () => {
 test("a full day keeps its rows when another story arrives", () => {
   const stories = Array.from({ length: 13 }, (_, index) => story(`${index}`, index / 10));
   const cut = newCut();
-  const before = groupIntoSections(stories.slice(1), today, cut).get(today) ?? [];
+  const before = groupIntoSections(stories.slice(1), today, cut).get(today)?.rows ?? [];
   expect(before).toHaveLength(11);
-  expect(groupIntoSections(stories, today, cut).get(today)).toEqual([stories[0], ...before]);
+  expect(groupIntoSections(stories, today, cut).get(today)?.rows).toEqual([stories[0], ...before]);
+});
+
+test("residents take one line of a day, and no row of a person, unless they have the diary to themselves", () => {
+  const drawn = fc.record({ by: fc.constantFrom("person", "program", "me"), hoursAgo: fc.nat(60) });
+  fc.assert(
+    fc.property(fc.array(drawn, { maxLength: 60, size: "max" }), (list) => {
+      const all = list.map(({ by, hoursAgo }, index) =>
+        story(`${index}`, hoursAgo, { isByPerson: by === "person", isByProgram: by === "program" }),
+      );
+      const rowsOf = (stories: readonly DiaryStory[]) =>
+        [...groupIntoSections(stories, today, newCut()).values()].flatMap(({ rows }) => rows);
+      const hasPeople = all.some(({ isByPerson }) => isByPerson);
+      const isFolded = ({ isByProgram, atMs }: DiaryStory) =>
+        isByProgram && (hasPeople || dayOf(atMs) < today);
+      expect(rowsOf(all).filter(isFolded)).toEqual([]);
+      expect(rowsOf(all)).toEqual(rowsOf(all.filter((one) => !isFolded(one))));
+      for (const [day, { folded }] of groupIntoSections(all, today, newCut())) {
+        const ofDay = all.filter((one) => isFolded(one) && dayOf(one.atMs) === day);
+        expect(new Set(folded)).toEqual(new Set(ofDay.slice(0, 11)));
+      }
+    }),
+    { seed: 1 },
+  );
 });

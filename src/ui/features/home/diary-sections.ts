@@ -11,12 +11,19 @@ export interface DiaryStory extends Story {
 /** A day, or `missed` for the pinned stories of earlier days, which today's rows would bury. */
 export type DiarySection = number | "missed";
 
-/** The number of stories that a section shows after its pinned ones. */
+export interface SectionRows {
+  readonly rows: readonly DiaryStory[];
+  /** What residents and other programs did, which takes one line until it is opened. */
+  readonly folded: readonly DiaryStory[];
+}
+
+/** The number of stories that a section shows after its pinned ones, and that it folds. */
 const furtherCount = 11;
 
 /**
  * Returns the non-empty sections in display order: `missed`, and then the days from today backwards.
- * Pinned stories lead their section. All other rows are in order of time.
+ * Pinned stories lead their section. All other rows are in order of time. People come before
+ * residents, so the stories of programs are folded, except for today's in a diary without people.
  *
  * @param stories the most important first
  */
@@ -24,20 +31,25 @@ export function groupIntoSections(
   stories: readonly DiaryStory[],
   today: number,
   cut: Cut<DiaryStory>,
-): ReadonlyMap<DiarySection, readonly DiaryStory[]> {
+): ReadonlyMap<DiarySection, SectionRows> {
   // Another nara's clock may be ahead, so a story can be dated tomorrow.
   const dayOfStory = ({ atMs }: Story): number => Math.min(dayOf(atMs), today);
   const sectionOf = (story: DiaryStory): DiarySection =>
     story.isPinned && dayOfStory(story) < today ? "missed" : dayOfStory(story);
-  const sections = new Map<DiarySection, readonly DiaryStory[]>();
+  const hasPeople = stories.some(({ isByPerson }) => isByPerson);
+  const isFolded = (story: DiaryStory) =>
+    story.isByProgram && (hasPeople || dayOfStory(story) < today);
+  const shorten = (some: readonly DiaryStory[]) => latestFirst(cut(some, furtherCount));
+  const sections = new Map<DiarySection, SectionRows>();
   for (const section of ["missed" as const, ...new Set(latestFirst(stories).map(dayOfStory))]) {
     const all = stories.filter((story) => sectionOf(story) === section);
-    const further = cut(
-      all.filter(({ isPinned }) => !isPinned),
-      furtherCount,
-    );
-    if (all.length > 0)
-      sections.set(section, [...all.filter(({ isPinned }) => isPinned), ...latestFirst(further)]);
+    if (all.length === 0) continue;
+    const further = all.filter(({ isPinned }) => !isPinned);
+    const unfolded = shorten(further.filter((story) => !isFolded(story)));
+    sections.set(section, {
+      rows: [...all.filter(({ isPinned }) => isPinned), ...unfolded],
+      folded: shorten(further.filter(isFolded)),
+    });
   }
   return sections;
 }

@@ -19,7 +19,7 @@ import type { NameResolver } from "../../../shared/display-name.ts";
 import { subjectOf } from "../../contacts/friend-names.ts";
 import type { MailId } from "../../contacts/read-marks.ts";
 import { dayOf } from "../../context/time.ts";
-import { isNotableOwnIdea, type NaraKind } from "../../naras/names.ts";
+import { hasUser, isNotableOwnIdea, type NaraKind } from "../../naras/names.ts";
 import { replyLink } from "../post/journey.ts";
 
 export interface Story {
@@ -43,6 +43,10 @@ export interface Story {
   readonly isAboutMe: boolean;
   /** True if a human caused the story, false if a nara acted autonomously. */
   readonly isByUser: boolean;
+  /** True if a resident or another program caused the story, and the user took no part. */
+  readonly isByProgram?: boolean;
+  /** True if another person, or their nara, caused the story. */
+  readonly isByPerson?: boolean;
   /**
    * True if the user has not seen the story yet. Only activities of friends and pats can be unread.
    * A pat is a greeting from a visitor of a website that embeds the user's nara.
@@ -103,6 +107,8 @@ export function buildStories(
       link: subject === undefined ? { view: "me" } : { view: "nara", subject },
       isAboutMe: isMine,
       isByUser: mail !== undefined || kindOf(actor) === "person",
+      isByProgram: mail === undefined && hasUser(kindOf(actor)) === false,
+      isByPerson: mail !== undefined || kindOf(actor) === "person",
       isUnread: mail?.isUnread ?? false,
       ...wording,
     };
@@ -237,7 +243,8 @@ function describeActivity(
       if (!activity.isPlayedByUser) return undefined;
       const detail = texts.game(activity.game);
       const id = mail ? activity.id : `game ${actor} ${day}`;
-      return { id, text: texts.gameWith(name), detail, link: { view: "game", subject } };
+      const link = { view: "game", subject } as const;
+      return { id, text: texts.gameWith(name), detail, link, isByProgram: false };
     }
     case "my-turn":
       return { ...friendNews.myTurn(name), link: { view: "game", subject }, isWaiting: true };

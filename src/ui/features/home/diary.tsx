@@ -1,6 +1,14 @@
 /** The diary on the Home page: a list of stories, each a row about something that has happened. */
 
-import { type Accessor, createEffect, createMemo, For, Show, useContext } from "solid-js";
+import {
+  type Accessor,
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  Show,
+  useContext,
+} from "solid-js";
 import type { Activity } from "../../../app/activity/activity.ts";
 import { isWholeDay } from "../../../app/gate/days.ts";
 import { albumItemsOf } from "../../../app/view/album-items.ts";
@@ -56,15 +64,22 @@ export const Diary = () => {
   const isLoaded = createMemo(() => client.view.clout?.isCurrent === true);
   const cut = createCut<DiaryStory>(({ id }) => id, isLoaded);
   const sections = createMemo(() => groupIntoSections(stories(), today(), cut));
-  const storiesIn = (section: DiarySection) => sections().get(section) ?? [];
+  const rowsIn = (section: DiarySection) => sections().get(section)?.rows ?? [];
+  const foldedIn = (section: DiarySection) => sections().get(section)?.folded ?? [];
+  /** Rows that the user may be reading stay in view when the first person's story folds them. */
+  const wereProgramsShown = createMemo(
+    (before) =>
+      before || (isLoaded() && rowsIn(today()).some((row) => row.isByProgram && !row.isPinned)),
+    false,
+  );
   const titleOf = (section: DiarySection): string => {
     if (section === "missed") return texts.missedNews;
     if (section === today()) return texts.today;
     if (section === today() - 1) return texts.yesterday;
-    return texts.earlierDay(storiesIn(section)[0]?.atMs ?? now());
+    return texts.earlierDay((rowsIn(section)[0] ?? foldedIn(section)[0])?.atMs ?? now());
   };
   const isInSight = useIsPageInSight();
-  markMailRead(() => (isInSight() ? unreadMailOf([...sections().values()].flat()) : []));
+  markMailRead(() => (isInSight() ? unreadMailOf([...sections().keys()].flatMap(rowsIn)) : []));
   createEffect(() => {
     const hasNewPats = client.view.activities.some((item) => item.type === "pats" && item.isUnread);
     if (hasNewPats && isInSight()) void client.request("markPatsRead", []);
@@ -75,11 +90,45 @@ export const Diary = () => {
         {(section) => (
           <>
             <h2 class="diary-day">{titleOf(section)}</h2>
-            <Stories stories={storiesIn(section)} label={titleOf(section)} />
+            <Show when={rowsIn(section).length > 0}>
+              <Stories stories={rowsIn(section)} label={titleOf(section)} />
+            </Show>
+            <Show when={foldedIn(section).length > 0}>
+              <FoldedStories
+                stories={foldedIn(section)}
+                startsOpen={wereProgramsShown() && section === today()}
+              />
+            </Show>
           </>
         )}
       </For>
     </section>
+  );
+};
+
+const FoldedStories = (props: {
+  readonly stories: readonly Story[];
+  readonly startsOpen: boolean;
+}) => {
+  const { names } = usePage();
+  const { folded } = useTexts("diary");
+  const [isOpen, setOpen] = createSignal(props.startsOpen);
+  const actors = () => props.stories.map(({ naras: [actor = ""] }) => actor);
+  const label = (): string =>
+    folded(
+      actors().length,
+      actors().every((name) => names.kindOf(name) === "resident"),
+    );
+  return (
+    <details open={isOpen()} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary class="story">
+        <Face name={actors()[0]} size={44} />
+        {label()}
+      </summary>
+      <Show when={isOpen()}>
+        <Stories stories={props.stories} label={label()} />
+      </Show>
+    </details>
   );
 };
 

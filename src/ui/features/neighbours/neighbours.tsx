@@ -1,8 +1,7 @@
-/**
- * The page that lists all neighbours: friends, then those who are awake, and then the sleepers.
- */
+/** The page that lists all neighbours, with a section for each role (app/gate/precedence.ts). */
 
 import { createComputed, createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { type Role, roles } from "../../../app/gate/precedence.ts";
 import { asNeighbour } from "../../../app/view/absent-neighbour.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { Rows } from "../../components/boundary.tsx";
@@ -21,27 +20,33 @@ import {
 import { findFriend, relationTo, subjectOf } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { dayOf } from "../../context/time.ts";
 import { matchesSearch } from "../../naras/names.ts";
 import { sortNeighbours } from "../../naras/neighbour-list.ts";
-import { countPeople, listPeople } from "../../naras/people.ts";
+import { countPeople, listPeople, rolesIn } from "../../naras/people.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import "./neighbours.css";
 
 /** The search field is shown only if there are at least this many neighbours. */
 const minCountForSearch = 13;
-/** The sections after the friends, each with the number of cards that it shows at first. */
-const sections = [
-  ["person", 100],
-  ["unknown", 100],
-  ["resident", 100],
-  ["program", 100],
-  ["sleeper", 30],
-  ["passerBy", 6],
-] as const;
+/** The sections of each role, with the number of cards that they show at first. Friends have their own. */
+const sections = {
+  friend: [],
+  awake: [["awake", 100]],
+  sleeper: [["sleeper", 12]],
+  program: [
+    ["unknown", 100],
+    ["resident", 100],
+    ["program", 100],
+  ],
+  passerBy: [["passerBy", 6]],
+} as const satisfies Record<Role, unknown>;
+/** For this many days after a long absence, the page explains why nobody is asleep. */
+const fadedNoticeDays = 7;
 
 export const Neighbours = () => {
-  const { client, names } = usePage();
+  const { client, names, now } = usePage();
   const { view } = client;
   const texts = useTexts("neighbours");
   const { busy } = useTexts("notices");
@@ -64,23 +69,24 @@ export const Neighbours = () => {
     return all.filter((nara) => matchesSearch(nara, words(), names.shownName(nara)));
   });
   const people = createMemo(() => listPeople(view, names.kindOf));
+  const haveSleepersFaded = (): boolean => {
+    const { returnDay } = view.plant;
+    const isBack = returnDay !== undefined && dayOf(now()) - returnDay < fadedNoticeDays;
+    return isBack && ofKind("sleeper").length === 0;
+  };
   const count = (): string => {
     if (words() !== "") return texts.found(found().length);
     if (isCutOff(view)) return isServerBusy(view) ? busy : texts.cutOff;
-    if (view.neighbours.length === 0) return texts.none;
-    return texts.people(countPeople(people()), 1 + people().awake.length);
+    const all = countPeople(people());
+    const counted = texts.people(all, 1 + people().awake.length);
+    if (haveSleepersFaded()) return all === 1 ? texts.faded : `${counted}. ${texts.faded}`;
+    return view.neighbours.length === 0 ? texts.none : counted;
   };
   const bySection = createMemo(() => {
-    const sectionOf = new Map<string, string>([
-      ...people().sleepers.map(({ name }) => [name, "sleeper"] as const),
-      ...people().passersBy.map(({ name }) => [name, "passerBy"] as const),
-    ]);
-    const friendKeys = new Set(view.friends.all.map(({ key }) => key));
+    const role = rolesIn(view, names.kindOf);
     const groups = new Map<string, NeighbourView[]>();
     for (const nara of found()) {
-      const section = friendKeys.has(nara.publicKey)
-        ? "friend"
-        : (sectionOf.get(nara.name) ?? names.kindOf(nara.name));
+      const section = role(nara) === "program" ? names.kindOf(nara.name) : role(nara);
       const group = groups.get(section) ?? [];
       groups.set(section, group);
       group.push(nara);
@@ -127,7 +133,7 @@ export const Neighbours = () => {
             <Cards neighbours={ofKind("friend")} />
           </PageSection>
         </Show>
-        <For each={sections}>
+        <For each={roles.flatMap((role) => [...sections[role]])}>
           {([kind, initialCount]) => (
             <Show when={ofKind(kind).length > 0}>
               <PageSection {...texts.kinds[kind]}>

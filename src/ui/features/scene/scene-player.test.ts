@@ -4,7 +4,7 @@ import { type NaraView, withDelta } from "../../../app/view/view-parts.ts";
 import { sampleFriend } from "../../testing/sample-friends.ts";
 import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";
 import { sampleNeighbour } from "../../testing/sample-view.ts";
-import { createNewsReader, createTrendReader, latestNews } from "./scene-player.ts";
+import { createNewsReader, createTrendReader } from "./scene-player.ts";
 
 const nowMs = 1e12;
 const view = quietView(nowMs);
@@ -49,17 +49,4 @@ test("reports a neighbour's change of trend, but not the trend that it arrives w
   const fox = { ...sampleNeighbour(1, nowMs), trend: "hats" };
   expect(read([fox], nowMs)).toEqual([]);
   expect(read([{ ...fox, trend: "" }], nowMs)).toMatchObject([{ type: "trend", step: "leave" }]);
-});
-
-test("the latest news about the user's nara groups the same action of several neighbours", () => {
-  const latest = (seen: NaraView) => latestNews(seen.activities).map(({ type }) => type);
-  const greeted = [1, 2, 3].reduce(
-    (before, index) => after(before, "howdy", nowMs + index * 1000),
-    view,
-  );
-  expect(latest(greeted)).toEqual(["howdy", "howdy", "howdy"]);
-  const teased = after(greeted, "tease", nowMs + 9000);
-  expect(latest(teased)).toEqual(["tease"]);
-  expect(latest(after(teased, "wave", nowMs + 9500, false))).toEqual(["tease"]);
-  expect(latest(after(teased, "howdy", nowMs + 10_000))).toEqual(["tease"]);
 });

@@ -25,7 +25,6 @@ import {
   isGoodbyeOfStranger,
   type News,
   narasIn,
-  onePerActor,
   type PlacedNara,
   sceneOf,
   withNaras,
@@ -350,30 +349,4 @@ export function createTrendReader() {
         step: trend === "" ? "leave" : "join",
       }));
   };
-}
-
-/**
- * When `latestNews` selects news, individual news (such as a tease) is preferred to group news
- * (such as howdys) that is up to this much newer.
- */
-const personalNewsMs = 10_000;
-const sameCrowdMs = 60_000;
-
-/**
- * Returns the latest news about the user's nara, excluding mail and zines. The result has several
- * items if several neighbours did the same thing within a minute.
- */
-export function latestNews(activities: readonly Activity[]): readonly News[] {
-  const mine = activities
-    .filter(hasScene)
-    .filter(({ isMine, mail, type }) => isMine && mail === undefined && type !== "zine");
-  const last = mine.at(-1);
-  if (last === undefined) return [];
-  const isCrowd = (news: News): boolean => sceneOf(news).crowd !== undefined;
-  const latest =
-    mine.findLast((news) => !isCrowd(news) && last.atMs - news.atMs < personalNewsMs) ?? last;
-  if (!isCrowd(latest)) return [latest];
-  return onePerActor(
-    mine.filter(({ type, atMs }) => type === latest.type && latest.atMs - atMs < sameCrowdMs),
-  );
 }

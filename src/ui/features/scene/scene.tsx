@@ -26,8 +26,9 @@ import {
   playHabit,
   spiritsChangeOf,
 } from "./habits.ts";
+import { isStale, latestNews } from "./headline.ts";
 import { Hint } from "./hint.tsx";
-import { createScenePlayer, latestNews } from "./scene-player.ts";
+import { createScenePlayer } from "./scene-player.ts";
 import { outdatedAfterMs } from "./scene-queue.ts";
 import { type News, namedOnHill } from "./scenes.ts";
 import { Sentence } from "./sentence.tsx";
@@ -63,7 +64,9 @@ export const Scene = (props: SceneProps) => {
   const { view } = client;
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
-  const [lastScene, setLastScene] = createSignal<readonly News[]>(latestNews(view.activities));
+  const headlineContext = () => ({ kindOf: names.kindOf, myName: me, nowMs: now() });
+  const headline = () => latestNews(view.activities, headlineContext());
+  const [lastScene, setLastScene] = createSignal(headline());
   const [lastSceneAboutMe, setLastSceneAboutMe] = createSignal(lastScene());
   const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
   let hill!: HTMLUListElement;
@@ -170,8 +173,9 @@ export const Scene = (props: SceneProps) => {
     },
   });
   createEffect(() => {
-    if (lastScene().some(isGone)) setLastScene(latestNews(view.activities));
-    if (lastSceneAboutMe().some(isGone)) setLastSceneAboutMe(latestNews(view.activities));
+    const isOver = (news: News): boolean => isGone(news) || isStale(news, headlineContext());
+    if (lastScene().some(isOver)) setLastScene(headline());
+    if (lastSceneAboutMe().some(isOver)) setLastSceneAboutMe(headline());
   });
   const onHill = createMemo(() => cast().map(({ name }) => name));
   const isOnline = (name: string): boolean => {

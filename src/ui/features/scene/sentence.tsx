@@ -88,7 +88,7 @@ export const Sentence = (props: SentenceProps) => {
     isOffline()
       ? ""
       : (sentenceOf(texts, described(), client.view.me.name, names.shownName, isOpening()) ??
-        texts.noNews);
+        (isAlone() || now() - client.view.me.lastStartAtMs < freshMs ? texts.noNews : texts.quiet));
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
   const link = () => {
     const latest = news();

@@ -1,11 +1,12 @@
 /** The live map: the neighbours of the watched nara, and the messages that it sends and receives. */
 import { createMemo, createSignal, type JSX, onCleanup, Show } from "solid-js";
+import { sortByRole } from "../../../../app/gate/precedence.ts";
 import type { NeighbourView } from "../../../../app/view/view.ts";
 import { shownOnline } from "../../../connection/connection-status.ts";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import { sortNeighbours } from "../../../naras/neighbour-list.ts";
-import { listPeople } from "../../../naras/people.ts";
+import { rolesIn } from "../../../naras/people.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Principle, QueryError } from "../base/panel.tsx";
 import type { NetworkSource, PanelProps } from "../base/source.ts";
@@ -68,22 +69,21 @@ export const MapPanel = (props: MapPanelProps) => {
   };
   const statusOf = (nara: NeighbourView): string => texts.statuses[shownOnline(nara, view)];
 
-  /** Those that are online by name, and then the others, with passers-by last. */
+  /** Within each role, those that are online by name, and then the others. */
   const neighbours = createMemo(() => {
     const online = view.neighbours
       .filter(({ online }) => online === "ONLINE")
       .sort((a, b) => names.shownName(a.name).localeCompare(names.shownName(b.name)));
-    const { passersBy } = listPeople(view, names.kindOf);
     const away = sortNeighbours(view.neighbours).slice(online.length);
-    const last = new Set(passersBy);
-    return [...names.peopleFirst(online), ...away.filter((nara) => !last.has(nara)), ...passersBy];
+    return sortByRole([...online, ...away], rolesIn(view, names.kindOf));
   });
-  const inSky = createMemo(() => {
-    const onlineCount = neighbours().filter(({ online }) => online === "ONLINE").length;
-    return neighbours().filter(
-      ({ name }, index) => index < onlineCount + maxSleepers || name === props.selection.nara,
-    );
-  });
+  /** The sky is about traffic, so whoever is awake comes first. */
+  const inSky = createMemo(() => [
+    ...neighbours().filter(({ online }) => online === "ONLINE"),
+    ...neighbours()
+      .filter(({ online }) => online !== "ONLINE")
+      .filter(({ name }, index) => index < maxSleepers || name === props.selection.nara),
+  ]);
   const nodeOf = (nara: NeighbourView): SkyNode => {
     const { name } = nara;
     const isOnline = shownOnline(nara, view) === "ONLINE";

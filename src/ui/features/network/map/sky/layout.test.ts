@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { distanceBetween, moveInside, overlaps, type SkyPoint } from "./geometry.ts";
 import { type LayoutInput, layOutSky, type SkyLayout } from "./layout.ts";
@@ -46,6 +47,26 @@ test.each([0, 1, 7, 16, 30, 100])("%i neighbours fit on every screen without ove
       if (screen !== largeText) expect(slots).toHaveLength(count + 1);
     }
   }
+});
+
+test("a phone names those who are awake, or else the first of them, however many sleep", () => {
+  const bearings = fc.constantFrom(loopback, worldwide, unmeasured);
+  fc.assert(
+    fc.property(fc.nat(40), fc.nat(9), bearings, (awake, asleep, bearingOf) => {
+      const sky = skyOf(awake + asleep, bearingOf, phone);
+      const nodes = sky.nodes.map((node, index) =>
+        index > awake ? { name: node.name, isAsleep: true } : node,
+      );
+      const slots = [...layOutSky({ ...sky, nodes }).slots];
+      const named = slots.flatMap(([name, { lines }]) => (lines > 0 ? name : []));
+      expect(named.length).toBeGreaterThan(Math.min(awake, 16));
+      expect(named).toEqual(nodes.slice(0, named.length).map(({ name }) => name));
+      expect(slots).toHaveLength(nodes.length);
+      const boxes = slots.map(([, slot]) => slot);
+      expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
+    }),
+    { seed: 1, numRuns: 60 },
+  );
 });
 
 test("a full sky leaves out the last naras", () => {

@@ -4,7 +4,8 @@
  * 1. A force simulation arranges them in the unit disc. The radius is the round-trip time. The
  *    angle follows the Vivaldi direction, as far as the naras stay well spread.
  * 2. The disc is stretched over the sky, and each nara takes the nearest free box. Boxes include
- *    the labels, and never overlap. If they do not fit, smaller ones are tried.
+ *    the labels, and never overlap. If they do not fit, smaller ones are tried. Sleepers lose their
+ *    labels first, and then the last of those who are awake.
  * 3. While a round trip is shown, its stops swap boxes, so that its arrows form a loop.
  *
  * The layout has a scale only if every nara with a bearing has ended up where the scale says.
@@ -22,7 +23,7 @@ import {
 } from "./geometry.ts";
 import type { SkyNode } from "./model.ts";
 
-type LayoutNode = Pick<SkyNode, "name" | "bearing" | "stop" | "isSeparated">;
+type LayoutNode = Pick<SkyNode, "name" | "bearing" | "stop" | "isSeparated" | "isAsleep">;
 
 export interface LayoutInput extends Size {
   /** The most important first, because the last ones are left out if the sky is full. */
@@ -59,18 +60,21 @@ export interface SkyLayout {
   readonly partitionX?: number | undefined;
 }
 
-/** From the largest to the smallest, which is the minimum size of a touch target. */
+/** The sizes of a nara with a label, from the largest to the smallest. */
 const densities = [
   { creaturePx: 56, widthEm: 7.5, lines: 2 },
   { creaturePx: 42, widthEm: 5.6, lines: 2 },
-  { creaturePx: 32, widthEm: 4.8, lines: 1 },
-  { creaturePx: 32, widthEm: 0, lines: 0 },
-  { creaturePx: 24, widthEm: 0, lines: 0 },
+  { creaturePx: 32, widthEm: 7.5, lines: 1 },
 ] as const;
+/** The minimum size of a touch target. */
+const unlabelled = { creaturePx: 24, widthEm: 0, lines: 0 };
+const crowded = { creaturePx: 24, widthEm: 4.8, lines: 1 };
 /** Matches sky.css. */
 const lineHeightEm = 1.2;
 /** The share of the sky that boxes may cover, so that traffic remains visible between them. */
 const maxCoverage = 0.46;
+/** In a crowd, names matter more than the space for traffic. */
+const maxCrowdCoverage = 0.62;
 /** The radius for 0 ms, which leaves space around the centre. */
 const innerRadius = 0.64;
 /** Naras without a bearing stay outside the scale, in the corners. */
@@ -88,7 +92,7 @@ const origin: SkyPoint = { x: 0, y: 0 };
 
 /** @param previous The layout on the screen, which the new one stays close to. */
 export function layOutSky(input: LayoutInput, previous?: SkyLayout): SkyLayout {
-  const capacity = Math.floor((input.width * input.height) / densities[4].creaturePx ** 2);
+  const capacity = Math.floor((input.width * input.height) / unlabelled.creaturePx ** 2);
   const others = input.nodes.filter(({ name }) => name !== input.centre).slice(0, capacity);
   const rtts = others.flatMap(({ bearing }) => bearing?.rttMs ?? []);
   const maxMs = roundUp(Math.max(1, ...rtts));
@@ -173,9 +177,12 @@ function orderStops(
   nodes: readonly LayoutNode[],
   slots: ReadonlyMap<string, Slot>,
 ): ReadonlyMap<string, Slot> {
-  const stops = nodes
-    .filter(({ name, stop }) => stop !== undefined && slots.has(name))
-    .sort((a, b) => Number(a.stop) - Number(b.stop));
+  const placed = nodes.filter(({ name, stop }) => stop !== undefined && slots.has(name));
+  // A label stays with its nara, so stops without one swap only if no stop has one.
+  const withLabel = placed.filter(({ name }) => slots.get(name)?.lines);
+  const stops = (withLabel.length > 0 ? withLabel : placed).sort(
+    (a, b) => Number(a.stop) - Number(b.stop),
+  );
   const angleOf = ({ x, y }: Slot) => Math.atan2(y, x);
   const clockwise = stops
     .flatMap(({ name }) => slots.get(name) ?? [])
@@ -190,58 +197,94 @@ function orderStops(
   return new Map([...slots].map(([name, slot]) => [name, ordered.get(name) ?? slot]));
 }
 
-type Density = (typeof densities)[number];
+type Density = Readonly<Record<"creaturePx" | "widthEm" | "lines", number>>;
 
-/** Packs the naras at the largest size at which all fit, or as many as fit at the smallest. */
+/** The size of the labelled naras, and their names. All others are `unlabelled`. */
+type Plan = readonly [density: Density, labelled: readonly string[]];
+
+/** Packs the naras by the first plan with which all fit, or as many as fit without labels. */
 function packLargest(input: LayoutInput, disc: ReadonlyMap<string, SkyPoint>) {
-  for (const density of densities.slice(0, -1)) {
-    const { width, height } = footprintOf(density, input.fontPx);
-    if (input.nodes.length * width * height > maxCoverage * input.width * input.height) continue;
-    const packed = pack(input, disc, density);
+  for (const plan of listPlans(input)) {
+    const packed = pack(input, disc, plan);
     if (packed.slots.size === input.nodes.length) return packed;
   }
-  return pack(input, disc, densities[4]);
+  return pack(input, disc, [unlabelled, []]);
 }
 
-function pack(input: LayoutInput, disc: ReadonlyMap<string, SkyPoint>, density: Density) {
+/** Lists the plans that leave enough of the sky free, from the best to the worst. */
+function* listPlans({ nodes, width, height, fontPx }: LayoutInput): Generator<Plan> {
+  const areaOf = (density: Density): number => {
+    const footprint = footprintOf(density, fontPx);
+    return footprint.width * footprint.height;
+  };
+  const maxLabels = (density: Density, coverage: number): number =>
+    (coverage * width * height - nodes.length * areaOf(unlabelled)) /
+    (areaOf(density) - areaOf(unlabelled));
+  const all = nodes.map(({ name }) => name);
+  const awake = nodes.flatMap(({ name, isAsleep }) => (isAsleep ? [] : name));
+  for (const labelled of awake.length < all.length ? [all, awake] : [all])
+    for (const density of densities)
+      if (labelled.length <= maxLabels(density, maxCoverage)) yield [density, labelled];
+  const most = Math.min(awake.length, maxLabels(crowded, maxCrowdCoverage));
+  for (let count = most; count >= 2; count *= 0.85) yield [crowded, awake.slice(0, count)];
+}
+
+function pack(input: LayoutInput, disc: ReadonlyMap<string, SkyPoint>, [density, labelled]: Plan) {
   const footprint = footprintOf(density, input.fontPx);
-  const radii = {
-    x: (input.width - footprint.width) / 2,
-    y: (input.height - footprint.height) / 2,
-  };
+  const radii = radiiOf(footprint, input);
   const slots = new Map<string, Slot>();
-  let free = latticeOf(footprint, radii);
-  const take = (name: string, slot: Slot): void => {
-    slots.set(name, slot);
-    free = free.filter((box) => !overlaps(box, slot));
-  };
   if (input.centre !== undefined) {
     const larger = {
       creaturePx: 1.25 * density.creaturePx,
       widthEm: Math.max(7, 1.25 * density.widthEm),
       lines: Math.max(1, density.lines),
     };
-    take(input.centre, { ...footprintOf(larger, input.fontPx), ...origin });
+    slots.set(input.centre, { ...footprintOf(larger, input.fontPx), ...origin });
   }
-  for (const [name, { x, y }] of disc) {
-    const wanted = moveInside({ ...footprint, x: x * radii.x, y: y * radii.y }, input);
-    const isTaken = [...slots.values()].some((slot) => overlaps(slot, wanted));
-    // Prefer sliding along the ring to leaving it, because the radius is the measurement.
-    const costOf = (box: SkyPoint): number => {
-      const inDisc = { x: box.x / radii.x, y: box.y / radii.y };
-      const radialError = distanceBetween(inDisc, origin) - distanceBetween({ x, y }, origin);
-      return (
-        distanceBetween(inDisc, { x, y }) + (Math.abs(radialError) > scaleTolerance / 2 ? 0.6 : 0)
+  /** Gives each nara the free box that is nearest to its position in the disc. */
+  const place = (names: readonly string[], size: Footprint): void => {
+    const isFree = (box: Box): boolean => ![...slots.values()].some((slot) => overlaps(slot, box));
+    let free = names.length > 0 ? latticeOf(size, radiiOf(size, input)).filter(isFree) : [];
+    for (const name of names) {
+      const position = disc.get(name) ?? origin;
+      const wanted = moveInside(
+        { ...size, x: position.x * radii.x, y: position.y * radii.y },
+        input,
       );
-    };
-    const box = isTaken ? cheapest(free, costOf) : wanted;
-    if (box !== undefined) take(name, { ...footprint, ...box });
-  }
+      // Prefer sliding along the ring to leaving it, because the radius is the measurement.
+      const costOf = (box: SkyPoint): number => {
+        const inDisc = { x: box.x / radii.x, y: box.y / radii.y };
+        const radialError = distanceBetween(inDisc, origin) - distanceBetween(position, origin);
+        return (
+          distanceBetween(inDisc, position) + (Math.abs(radialError) > scaleTolerance / 2 ? 0.6 : 0)
+        );
+      };
+      const box = isFree(wanted) ? wanted : cheapest(free, costOf);
+      if (box === undefined) continue;
+      slots.set(name, { ...size, ...box });
+      free = free.filter((other) => !overlaps(other, box));
+    }
+  };
+  const names = [...disc.keys()];
+  place(
+    names.filter((name) => labelled.includes(name)),
+    footprint,
+  );
+  place(
+    names.filter((name) => !labelled.includes(name)),
+    footprintOf(unlabelled, input.fontPx),
+  );
   return { slots, radii, footprint };
 }
 
+/** Returns how far from the centre a box can be. */
+const radiiOf = (box: Size, sky: Size): SkyPoint => ({
+  x: (sky.width - box.width) / 2,
+  y: (sky.height - box.height) / 2,
+});
+
 export const footprintOf = (
-  { creaturePx, widthEm, lines }: Record<keyof Density, number>,
+  { creaturePx, widthEm, lines }: Density,
   fontPx: number,
 ): Footprint => ({
   creaturePx,

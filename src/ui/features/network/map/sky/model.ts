@@ -28,7 +28,7 @@ export interface SkyNode {
   readonly stop?: number | undefined;
   /** True for the naras beyond a partition. */
   readonly isSeparated?: boolean | undefined;
-  readonly isAsleep?: boolean;
+  readonly isAsleep?: boolean | undefined;
   readonly badge?: Badge | undefined;
   readonly ring?: SkyTone | undefined;
 }

@@ -63,11 +63,12 @@ export const Sky = (props: SkyProps) => {
     (): LayoutInput => ({
       ...size(),
       centre: props.centre,
-      nodes: props.nodes.map(({ name, bearing, stop, isSeparated }) => ({
+      nodes: props.nodes.map(({ name, bearing, stop, isSeparated, isAsleep }) => ({
         name,
         bearing,
         stop,
         isSeparated,
+        isAsleep,
       })),
     }),
     undefined,
