@@ -135,7 +135,7 @@ const forPages = [
   sources("ui/", "shared/", "locales/"),
   sources(
     "worker/protocol.ts",
-    "worker/page/(?:connect|app-updates).ts",
+    "worker/page/(?:connect|app-updates|early-worker).ts",
     "worker/base/(?:own-server|worker-names).ts",
   ),
   // A page imports only the URL of its worker.

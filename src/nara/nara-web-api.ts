@@ -1,5 +1,6 @@
 /** Connects the web API to the services of a running nara. */
 import { createLogger } from "./base/ports.ts";
+import type { Postcard } from "./mesh/wire/protocol.ts";
 import type { WebApiFactory } from "./nara-requests.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";
 import { hopsOf } from "./services/postcards/signature-chain.ts";
@@ -17,16 +18,15 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const presence = runtime.apiOf(presenceService);
   const { neighbour, neighbours } = presence;
   const status = () => presence.own.status();
-  // The user keeps its postcards, but their hops show when each carrier was online.
-  const journeys = () =>
-    postcards
-      .home()
-      .filter(
-        (card) =>
-          !hopsOf(card).some(({ nara, timestamp }) =>
-            runtime.hazyPast.hasForgotten([nara], Number(timestamp) * 1000),
-          ),
-      );
+  // The user keeps its postcards, but their hops show when each carrier was online. A resident writes
+  // only for an audience, whom it may name.
+  const isForgotten = (card: Postcard): boolean =>
+    hopsOf(card).some(({ nara, timestamp }) =>
+      runtime.trust.tierOf(card.originator) === "bootstrap"
+        ? runtime.hazyPast.hasExpired(Number(timestamp) * 1000)
+        : runtime.hazyPast.hasForgotten([nara], Number(timestamp) * 1000),
+    );
+  const journeys = () => postcards.home().filter((card) => !isForgotten(card));
   const state = { ledger, projections, lives, neighbour, neighbours, journeys, status };
   const isRemoved = (name: string): boolean =>
     runtime.isBlocked(name) || (ports.erasures?.has(name) ?? false);

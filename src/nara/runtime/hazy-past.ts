@@ -28,6 +28,8 @@ import type { Trust } from "../trust/trust.ts";
 export interface HazyPast {
   /** Returns whether a sighting is going to be forgotten. */
   forgets(sighting: Sighting): boolean;
+  /** Returns whether it is time to forget a trace from `atMs`. */
+  hasExpired(atMs: number): boolean;
   /** Returns whether it is time to forget that any of these naras was online at `atMs`. */
   hasForgotten(names: readonly string[], atMs: number): boolean;
   /** Returns what this nara may still hold of an event. */
@@ -89,6 +91,7 @@ export function createHazyPast(deps: HazyPastDeps): HazyPast {
 
   return {
     forgets: (sighting) => showsPerson(sighting, roleOf) && isForgetful(),
+    hasExpired,
     hasForgotten: (names, atMs) =>
       hasExpired(atMs) && names.some((name) => roleOf(name) === "person"),
     remainsOf,

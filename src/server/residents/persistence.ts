@@ -62,6 +62,7 @@ import {
   withStoredTimes,
 } from "./future-state.ts";
 import { openJournal } from "./journal.ts";
+import { findGoNaras } from "./migrate-summaries.ts";
 import { openSignerNames } from "./signer-names.ts";
 import { openNoteArchive } from "./stored-notes.ts";
 
@@ -318,6 +319,8 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   const restoreEvents = async (resident: SavedResident): Promise<void> => {
     await eventsRead;
     const all = unrestored ?? [];
+    for (const name of findGoNaras(await summaries, all))
+      resident.runtime.lives.recordGoStatus(name);
     await restoreInBatches(resident, all);
     restored.push(resident);
     if (restored.length < keys.length) return;

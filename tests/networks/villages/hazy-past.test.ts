@@ -293,3 +293,38 @@ test("a Go nara on the village's plaza suspends the forgetting, also across a re
   await world.pass({ minutes: 15 });
   expect([arrivalsOf("alice"), arrivalsOf("gopher")]).toEqual([1, goArrivals]);
 });
+
+test("a welcome postcard that its guest has not carried is forgotten too", async () => {
+  const linkQuality = { latencyMs: { least: 10, most: 40 }, loss: 0, duplicates: 0 };
+  const world = createWorld({ seed: 2, mallory: false, linkQuality });
+  const server = createServer(world, { residentCount: 5, plaza: "own", entertains: true });
+  const alice = server.addPage("alice", (deps) => createNara({ ...deps, host: browserHost }));
+  server.start();
+  await world.pass({ seconds: 30 });
+  for (const seconds of [60, 12, 15]) {
+    alice.start();
+    await world.pass({ seconds });
+    await Promise.all([
+      (seconds === 60 ? alice.leave : alice.crash)(),
+      world.pass({ minutes: 11 }),
+    ]);
+  }
+  const readJourneys = async (): Promise<string> => {
+    const request = {
+      method: "GET",
+      target: "/world/journeys",
+      headers: new Map(),
+      body: utf8(""),
+    };
+    const responses = server.residents.map(({ instance }) => {
+      const createApi = vi.fn(createNaraWebApi);
+      instance().setWebApi(createApi);
+      return (createApi.mock.results[0]!.value as WebApi).handle(request);
+    });
+    await world.clock.advance(200);
+    return (await Promise.all(responses)).map(({ body }) => fromUtf8(body)).join();
+  };
+  expect(await readJourneys()).toContain("alice!");
+  server.skew(dayMs);
+  expect(await readJourneys()).not.toContain("alice");
+});
