@@ -95,6 +95,20 @@ test("after a reload, the cached value is shown until it is recomputed", async (
   expect(people[0]).toEqual({ name: "ana", points, place: 1 });
 });
 
+test("a return compares with the figure of the last visit, and a reload keeps that comparison", async () => {
+  const { network, ana: first, last } = await afterPostcard();
+  await close(network, first);
+  const [points, countedAtMs] = [16.5, last.countedAtMs - 7_200_000];
+  let stored: OwnCloutView = { ...last, points, countedAtMs };
+  for (const visit of ["return", "reload"]) {
+    const { ana } = openPage(network, stored);
+    await network.clock.pass({ seconds: 15 });
+    stored = ana.view().clout!;
+    expect(stored.trend?.change?.since, visit).toEqual({ points, countedAtMs });
+    await close(network, ana);
+  }
+});
+
 test("reports still count after their authors have left", async () => {
   const { network, neighbours, ana: before } = await afterPostcard();
   await network.clock.pass({ minutes: 10 });

@@ -166,7 +166,9 @@ const Step = (props: {
   const isAway = (): boolean => !isMine() && appearanceOf(props.step.name)?.online !== "ONLINE";
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
-      <span class="step-place">{props.step.place || ""}</span>
+      <span class="step-place" classList={{ long: props.step.place > 99 }}>
+        {props.step.place || ""}
+      </span>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           <Face name={props.step.name} size={44} />
