@@ -147,7 +147,7 @@ export const beliefsService = builtInService({
     return {
       explainClout(name: string): CloutExplanation {
         if (typeof name !== "string") throw new TypeError("The name must be a string.");
-        const terms = weighEvents(name, 0, nara);
+        const terms = weighEvents(name, nara);
         return {
           points: sumPoints(terms),
           halfLifeS: projections.clout.halfLifeS,

@@ -9,8 +9,8 @@ import { type Phrase, plain, type ShownText, withName } from "./phrase.ts";
 
 const nobody = "" as ShownName;
 
-/** The facts that a sentence can mention. With these values, it yields only its fixed words. */
-export const blankFacts = {
+/** The facts that a sentence can mention, and their defaults. */
+const blankFacts = {
   actor: nobody,
   target: nobody,
   observer: nobody,
@@ -69,19 +69,6 @@ export interface Jokes {
   /** The residents' jokes by topic. Undefined until the page has loaded resident-lines.ts. */
   readonly about?: Readonly<Record<string, string>> | undefined;
 }
-
-/** Returns all jokes by the keys of `jokeKeyOf`. */
-export const jokesByKey = ({
-  quips,
-  plain: random,
-  about = {},
-}: Jokes): ReadonlyMap<string, string> =>
-  new Map([
-    ...Object.entries(about),
-    ...Object.entries({ ...quips, random }).flatMap(([reason, jokes]) =>
-      jokes.map((joke, index) => [`${reason} ${index}`, joke] as const),
-    ),
-  ]);
 
 /**
  * Returns the joke of a tease, or its bare reason if there is no joke for it. The result is empty if

@@ -67,7 +67,7 @@ async function expectAgreement({
     firstSeenAtMs: startTimeS * 1000,
     lastRestartAtMs: lastRestartS * 1000,
   });
-  const beliefs = await unwrap(alice.explainBeliefs("bob", 0));
+  const beliefs = await unwrap(alice.explainBeliefs("bob"));
   const explained = Object.fromEntries(
     beliefs.map((entry) => [entry.belief, entry.online || entry.value]),
   );

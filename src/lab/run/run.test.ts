@@ -86,7 +86,9 @@ async function watch(run: LabRun, name: CastName) {
   const queries = {
     recallEvents: [{ limit: 5 }],
     explainEvent: [event],
-    explainBeliefs: ["pax", 0],
+    explainBeliefs: ["pax"],
+    describeTimeline: [],
+    replayClout: [1_800_000_000_000],
     explainOpinion: ["pax", "lola"],
     compareOpinions: [cast.slice(0, 5), ["lola"]],
     describeMemory: [null],

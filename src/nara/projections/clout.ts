@@ -45,13 +45,20 @@ export interface Clout {
   scoreOf(name: string, nowS: number): number;
   /** Returns the terms whose sum is a nara's score, without reading the ledger. */
   termsOf(name: string, nowS: number): CloutTerms;
-  /** Returns the clout at an earlier time: from the events up to it, and with the limits of then. */
-  asOf(atS: number): PastClout;
+  /**
+   * Returns the clout at an earlier time: from the events up to it, and with the limits of then.
+   *
+   * @param withheld the times of events that do not count, by the nara that they would credit
+   */
+  asOf(atS: number, withheld?: ReadonlyMap<string, ReadonlySet<number>>): PastClout;
   /**
    * Returns the terms of `asOf` as a function of the time. It groups the nara's events only once,
    * and does not follow later changes. An earlier `untilS` leaves out the events after it.
    */
-  replayOf(name: string): (atS: number, untilS?: number) => CloutTerms;
+  replayOf(
+    name: string,
+    withheldS?: ReadonlySet<number>,
+  ): (atS: number, untilS?: number) => CloutTerms;
   /**
    * Returns the nara that an event credits, and the points before any limit. Returns undefined if
    * the event does not affect clout.
@@ -199,8 +206,8 @@ export function createClout(
 
   const termsOf: Clout["termsOf"] = (name, nowS) => weigh(groupsOf(name), nowS, limitsOf(name));
 
-  const asOf: Clout["asOf"] = (atS) => {
-    const termsThen: PastClout["termsOf"] = (name) => replayOf(name)(atS);
+  const asOf: Clout["asOf"] = (atS, withheld) => {
+    const termsThen: PastClout["termsOf"] = (name) => replayOf(name, withheld?.get(name))(atS);
     return {
       scores() {
         const all = [...tallies.keys()].map((name) => [name, termsThen(name)] as const);
@@ -212,11 +219,11 @@ export function createClout(
     };
   };
 
-  const replayOf: Clout["replayOf"] = (name) => {
+  const replayOf: Clout["replayOf"] = (name, withheldS) => {
     const groups = groupsOf(name);
     return (atS, untilS = atS) => {
       const earlier = groups.flatMap(([weightClass, group]): WeighedGroup[] => {
-        const timesS = group.timesS.filter((timeS) => timeS <= untilS);
+        const timesS = group.timesS.filter((timeS) => timeS <= untilS && !withheldS?.has(timeS));
         return timesS.length > 0 ? [[weightClass, { ...group, timesS }]] : [];
       });
       return weigh(earlier, atS, limitsOf(name, personality, atS));

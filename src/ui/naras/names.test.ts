@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOfNeighbour, namesOf, shortened } from "./names.ts";
+import { kindOfNeighbour, matchesSearch, namesOf, shortened } from "./names.ts";
 
 /** Returns the display names for these naras. The first nara is the user's own. */
 const shown = (nicknames: Record<string, string>): string[] => {
@@ -108,12 +108,12 @@ test("a shortened key keeps both ends", () => {
   expect(shortened("short")).toBe("short");
 });
 
-const village = namesOf([
+const villagers = [
   { name: "nara-star-123", kind: "resident", character: "lumi" },
   { name: "calm-owl-001", kind: "resident", character: "oda" },
   { name: "noisy-bear-189", kind: "person", nickname: "José" },
   { name: "moon", kind: "person", nickname: "Lumi" },
-]);
+] as const;
 
 test.each([
   ["Oda", ["calm-owl-001"]],
@@ -124,11 +124,13 @@ test.each([
   ["Lumi (moon)", ["moon"]],
   ["Bram", []],
 ])("a search for %s finds %j", (text, found) => {
-  expect(village.namesMatching(text)).toEqual(found);
+  const { shownName } = namesOf(villagers);
+  const matching = villagers.filter((nara) => matchesSearch(nara, text, shownName(nara.name)));
+  expect(matching.map(({ name }) => name)).toEqual(found);
 });
 
 test("the lookup for websites knows characters, but no nicknames", () => {
-  const { shownName } = village.withoutNicknames();
+  const { shownName } = namesOf(villagers).withoutNicknames();
   expect(["nara-star-123", "noisy-bear-189"].map(shownName)).toEqual(["Lumi", "Noisy Bear"]);
 });
 

@@ -55,11 +55,6 @@ export interface NaraNames {
   isPerson(name: string): boolean;
   /** Returns whether the name belongs to the user's nara, a neighbour or a cached nara. */
   isKnown(name: string): boolean;
-  /**
-   * Returns the real names of the known naras that have `text` in any of their names: real, short,
-   * numbered, nickname or character. Ignores case, accents and word order. Blank text matches all.
-   */
-  namesMatching(text: string): readonly string[];
   /** Sorts naras that are awake by their role. The sort is stable. */
   peopleFirst<Item extends { readonly name: string }>(items: readonly Item[]): Item[];
 }
@@ -128,10 +123,6 @@ export function namesOf(naras: readonly KnownNara[], somebody = maskedName): Nar
     kindOf,
     isPerson: (name) => kindOf(name) === "person",
     isKnown: (name) => byName.has(name),
-    namesMatching: (text) =>
-      naras
-        .filter((nara) => matchesSearch(nara, text, shownName(nara.name)))
-        .map(({ name }) => name),
     peopleFirst: (items) =>
       sortByRole(items, ({ name }) => roleOf({ hasUser: hasUser(kindOf(name)), isAwake: true })),
   };
@@ -152,7 +143,6 @@ const delegateTo = (current: () => NaraNames): NaraNames => ({
   kindOf: (name) => current().kindOf(name),
   isPerson: (name) => current().isPerson(name),
   isKnown: (name) => current().isKnown(name),
-  namesMatching: (text) => current().namesMatching(text),
   peopleFirst: (items) => current().peopleFirst(items),
 });
 

@@ -113,7 +113,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
   await expect(pill).toHaveAttribute("aria-pressed", "true");
   const box = page.getByLabel("Search events");
   for (const wanted of [name, other]) {
-    await box.fill(wanted);
+    await box.fill(shortName(wanted));
     await expect(summary(page)).toHaveText(`${countTeases(wanted)} found`);
     await expect(rows(page).first()).toContainText(shortName(wanted));
     await expect(rows(page).filter({ hasNotText: shortName(wanted) })).toHaveCount(0);

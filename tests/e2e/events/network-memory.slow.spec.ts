@@ -59,7 +59,6 @@ test("a selected nara's life shows its evidence, and ignores untrusted reports",
   await expect(memory).toContainText(/About .*: \d\d events remembered/);
 
   const life = page.getByRole("dialog");
-  await expect(life.getByLabel("As of")).toBeVisible();
   const restarts = life.getByRole("group").filter({ hasText: /^Restarts/ });
   await restarts.locator("summary").click();
   await expect(restarts.locator(".belief")).toHaveText("0");

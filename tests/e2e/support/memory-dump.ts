@@ -2,7 +2,9 @@
 import { createHash } from "node:crypto";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { createServerCrypto } from "../../../src/adapters/crypto/server-crypto.ts";
+import { dayMs } from "../../../src/app/gate/days.ts";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
+import { userTeasePayload } from "../../../src/nara/events/social.ts";
 import {
   type EventKindName,
   newSyncEvent,
@@ -63,6 +65,17 @@ export function createMemoryDump(count: number, subject: string, nowMs: number):
       : author.sign("seen", tsNs, { observer: author.name, subject: target, via: "mesh" });
   });
   return { dump: [...dumpLines(events)].join(""), events, names: authors.map(({ name }) => name) };
+}
+
+/** Creates `count` teases that a person has chosen to send, from four days ago until two days ago. */
+export function createTeaseDump(count: number, nowMs: number): string {
+  const { name, publicKey, sign } = createAuthor("citizen");
+  const timeOf = (index: number) => nsOfMs(nowMs - Math.round((4 - (2 * index) / count) * dayMs));
+  const teases = Array.from({ length: count }, (_, index) =>
+    sign("social", timeOf(index + 1), userTeasePayload(name, "stranger", "comeback")),
+  );
+  const heyThere = sign("hey-there", timeOf(0), { From: name, PublicKey: publicKey });
+  return [...dumpLines([heyThere, ...teases])].join("");
 }
 
 function createAuthor(name: string) {

@@ -75,6 +75,7 @@ for (const viewport of [
       await expect(grid.locator(`[data-basis=reported] [data-subject="${me}"]`)).toHaveCount(
         residents,
       );
+      await expect(grid.locator("[data-basis=own]")).toBeVisible();
       await expect(grid.getByRole("columnheader").nth(4)).toBeVisible();
       expect(await page.evaluate(() => scrollY)).toBe(0);
       expect(await listHidden(grid.locator(`[data-subject="${me}"]`))).toEqual([]);

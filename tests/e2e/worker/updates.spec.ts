@@ -1,6 +1,6 @@
 /** Pages update themselves to the build of their server (docs/explanation/browser.md). */
 import { expect } from "@playwright/test";
-import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
+import { naraNameOn, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { appIsCached, test } from "../support/two-builds.ts";
 
 test("opening a link updates all tabs, which keep their URLs, drafts and events", async ({
@@ -11,11 +11,11 @@ test("opening a link updates all tabs, which keep their URLs, drafts and events"
 }) => {
   const name = await visitAfterBirth(page, gateway.url);
   await openView(page, "/network");
-  await page.getByLabel("Search events").fill(`${name} says hey there`);
+  await page.getByLabel("Search events").fill(`${shortName(name)} says hey there`);
   await expect(page.getByRole("status").getByText("1 found")).toBeAttached();
   await page.getByRole("log").getByRole("button").click();
   await expect(page).toHaveURL(/event=/);
-  const firstEvent = new URL(page.url()).search;
+  const firstEvent = `?event=${new URL(page.url()).searchParams.get("event")}`;
   await openView(page, "/");
   await appIsCached(page);
   await openView(page, "/post");

@@ -1,7 +1,6 @@
 /** Tests that lives stay right although ledgers replace old heartbeats, greetings and reports. */
 
 import { expect, test } from "vitest";
-import { explainBeliefs } from "../../../src/app/services/recall/explanations.ts";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import { observation } from "../../../src/nara/events/observation.ts";
 import { heartbeatPayload, social } from "../../../src/nara/events/social.ts";
@@ -53,28 +52,6 @@ test("among equal peers, a phone with 24 visits and newcomers agree with its wit
     restarts: 24,
     uptimeS: uptimeS + 180,
   });
-});
-
-test("a resident explains a past uptime without counting replaced absences", async () => {
-  const network = await startWatchedNetwork(true);
-  const { runtime, personality } = network.residents[0].nara;
-  await visit(network, 18, 7);
-  const { totalUptimeS } = runtime.lives.lifeOf("phone");
-  network.open("phone");
-  await network.clock.pass({ minutes: 30 });
-  for (const [agoMinutes, differenceS] of [
-    [10, 1200],
-    [31, 0],
-    [39, -60],
-  ] as const) {
-    const beliefs = explainBeliefs("phone", agoMinutes * 60_000, {
-      ...runtime,
-      personality,
-      clock: network.clock,
-    });
-    const { value } = beliefs.find(({ belief }) => belief === "uptime")!;
-    expect(Math.abs(value - totalUptimeS - differenceS)).toBeLessThan(15);
-  }
 });
 
 test("a witness does not sign a displaced report again", async () => {

@@ -255,9 +255,13 @@ async function playStory(): Promise<void> {
     ]);
     const general = [[], [null], ["ana"], ["ana", 0], [{ limit: 500 }], [names, names]];
     const ids = ana.runtime.ledger.newest(500).map(({ id }) => [id]);
+    const nowMs = Number(clock.nowNs() / 1_000_000n);
     const special: Record<string, unknown[][]> = {
       inspectInvitation: everybody.map(({ plant }) => [plant.invitationCode()]),
-      listCloutAt: [[[Number(clock.nowNs() / 1_000_000n)]]],
+      listCloutAt: [[[nowMs]]],
+      replayClout: [[nowMs]],
+      replayOpinions: [[names, names, nowMs]],
+      replayOpinion: names.map((name) => ["ana", name, nowMs]),
       explainEvent: fc.sample(fc.constantFrom(...ids), { seed: sightings.length, numRuns: 25 }),
     };
     const results: Record<string, unknown[]> = {};

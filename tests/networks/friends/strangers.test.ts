@@ -141,7 +141,7 @@ test("no free text of a hidden stranger reaches a page", async () => {
         async ({ id }) => ["explainEvent", await unwrap(ana.explainEvent(id))] as const,
       ),
     )),
-    ["explainBeliefs", await unwrap(ana.explainBeliefs("ana", 0))],
+    ["explainBeliefs", await unwrap(ana.explainBeliefs("ana"))],
     ["describeUptime", await unwrap(ana.describeUptime("ana"))],
     ["describeMemory", await unwrap(ana.describeMemory(null))],
     ["describeLife", await during(unwrap(ana.describeLife("ana")))],

@@ -20,7 +20,7 @@ async function showAbout(name: string, page: AppNara, { during }: SleepyVillage)
     describeLife,
     listCloutMoments: await unwrap(page.listCloutMoments(name)),
     describeUptime: await unwrap(page.describeUptime(name)),
-    explainBeliefs: await unwrap(page.explainBeliefs(name, 0)),
+    explainBeliefs: await unwrap(page.explainBeliefs(name)),
     explainOpinion: await unwrap(page.explainOpinion(page.view().me.name, name)),
     listCheckpoints: await unwrap(page.listCheckpoints(name)),
   };

@@ -6,7 +6,7 @@
 import { expect, test } from "vitest";
 import { characters, topicsByCharacter } from "../../../src/app/base/characters.ts";
 import { ownCloutService } from "../../../src/app/services/own-clout/own-clout.ts";
-import { events, jokes } from "../../../src/locales/en/index.ts";
+import * as english from "../../../src/locales/en/index.ts";
 import { log } from "../../../src/locales/en/network/log.ts";
 import * as englishLines from "../../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../../src/locales/es/resident-lines.ts";
@@ -17,7 +17,9 @@ import { createIdentity } from "../../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../../src/nara/identity/soul.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
-import { parseSearch } from "../../../src/ui/features/network/log/log-search.ts";
+import { toRecalledItem } from "../../../src/ui/features/network/log/log-items.ts";
+import { createRowTest, parseSearch } from "../../../src/ui/features/network/log/log-search.ts";
+import { namesOf } from "../../../src/ui/naras/names.ts";
 import { openLivelyVillage } from "../../support/lively-village.ts";
 import { seedOf } from "../../support/network.ts";
 
@@ -180,13 +182,15 @@ test("a teased visitor can find the tease by searching its events for the words 
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   for (const { jokes: about } of [englishLines, spanishLines]) {
-    const terms = parseSearch(about.soup, {
+    const isFound = createRowTest(parseSearch(about.soup), {
       texts: log,
-      catalogue: { events, jokes: { ...jokes, about } },
-      names: { namesMatching: () => [] },
+      catalogue: { ...english, jokes: { ...english.jokes, about } },
+      names: namesOf([]),
+      me: visitor,
     });
-    expect(await visitor.recallEvents({ terms, limit: 10 })).toMatchObject({
-      value: { entries: [{ type: "tease", target: visitor.name }] },
-    });
+    const { entries } = await unwrap(visitor.recallEvents({ isSearch: true, limit: 500 }));
+    expect(entries.filter((event) => isFound(toRecalledItem(event)))).toMatchObject([
+      { type: "tease", target: visitor.name },
+    ]);
   }
 });

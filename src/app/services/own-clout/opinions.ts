@@ -44,7 +44,7 @@ import {
 } from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
 
-type OpinionDeps = ReaderDeps<
+export type OpinionDeps = ReaderDeps<
   "clock" | "ignoredEvents" | "ledger" | "neighbours" | "personality" | "projections"
 > &
   GoNaraEvidence;

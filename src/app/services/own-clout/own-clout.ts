@@ -62,7 +62,7 @@ const minVisibleDecay = 0.1;
 /** After a shorter absence, such as a reload, the visit goes on. */
 const minAbsenceMs = 3_600_000;
 /** The rows or the columns of one grid of opinions. */
-const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
+export const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
 
 /** The clout that this nara gives one nara. */
 export interface CloutScore {

@@ -1,4 +1,4 @@
-/** Searches the ledger and the ignored events page by page, newest event first. */
+/** Lists the events of the timeline page by page. */
 
 import * as v from "valibot";
 import { wholeNumber } from "../../../nara/base/schemas.ts";
@@ -8,7 +8,13 @@ import { shortText } from "../../../nara/runtime/service-api.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
 import { findObjectingTrait } from "../../../nara/trust/personality-filter.ts";
 import { activityOf } from "../../activity/event-activity.ts";
-import { type LogFilter, matchesFilter, type RecalledEvent } from "./event-filter.ts";
+import {
+  type LogFilter,
+  matchesCategory,
+  matchesFilter,
+  type RecalledEvent,
+} from "./event-filter.ts";
+import { type Position, positionAt, type Timeline } from "./timeline.ts";
 
 export interface EventQuery extends LogFilter {
   /** The cursor returned with the previous page. Absent for the first page. */
@@ -18,52 +24,46 @@ export interface EventQuery extends LogFilter {
 }
 
 export interface RecalledPage {
-  /** The entries, newest first by event timestamp. Any page can be short, or even empty. */
+  /** The entries, in the order of the timeline. Any page can be short, or even empty. */
   readonly entries: readonly RecalledEvent[];
   /** The cursor for the next page. Undefined on the last page. */
   readonly cursor: string | undefined;
 }
 
-type RecallDeps = ReaderDeps<"ignoredEvents" | "ledger" | "personality"> & {
+type RecallDeps = ReaderDeps<"ledger" | "personality"> & {
   readonly ingestion: Pick<Ingestion, "arrivalOf">;
 };
 
-const textList = v.array(shortText);
+/** A time in Unix milliseconds that an event can have. */
+export const moment = v.pipe(wholeNumber(0), v.maxValue(9e12));
 
 export const eventQuery: v.GenericSchema<EventQuery> = v.object({
-  categories: v.optional(textList),
+  categories: v.optional(v.array(shortText)),
   nara: v.optional(shortText),
-  terms: v.optional(v.array(v.object({ word: shortText, names: textList, keys: textList }))),
+  isSearch: v.optional(v.boolean()),
+  untilMs: v.optional(moment),
   cursor: v.optional(shortText),
   limit: wholeNumber(1),
 });
 
 /** The maximum page size, because a page of results is sent as a single message. */
 const maxPageSize = 500;
-/** The number of events that one request examines, so that a search never blocks the event loop. */
+/** The number of events that one request examines, so that it does not index all days at once. */
 const maxExamined = 4000;
 
 /** Returns one page of the events that match a query. */
-export function eventPage(query: EventQuery, deps: RecallDeps): RecalledPage {
-  const { nara, cursor, limit } = query;
-  const start = cursor === undefined ? undefined : parseCursor(cursor);
-  const skipped = start?.examined ?? 0;
-  const stored = deps.ledger.newest(skipped + maxExamined + 1, undefined, {
-    upToNs: start?.tsNs,
-    named: nara === undefined ? undefined : (name) => name === nara,
-  });
-  const ignored = deps.ignoredEvents.all().filter(({ tsNs }) => tsNs <= (start?.tsNs ?? tsNs));
-  const candidates = [...stored, ...ignored]
-    // The sort is stable, so events with equal timestamps have the same order on every page.
-    .sort((a, b) => Number(b.tsNs - a.tsNs))
-    // Compare the timestamp too, because the events at the cursor may have been evicted.
-    .filter(({ tsNs }, index) => index >= skipped || tsNs !== start?.tsNs);
+export function eventPage(query: EventQuery, timeline: Timeline, deps: RecallDeps): RecalledPage {
+  const { untilMs, limit } = query;
+  let last = parseCursor(query.cursor) ?? (untilMs === undefined ? undefined : positionAt(untilMs));
+  let examined = 0;
   const entries: RecalledEvent[] = [];
-  for (const [index, event] of candidates.entries()) {
-    if (index === maxExamined || entries.length === Math.min(limit, maxPageSize))
-      return { entries, cursor: cursorAfter(candidates.slice(0, index), start) };
-    const entry = recallEvent(event, deps);
-    if (matchesFilter(entry, query)) entries.push(entry);
+  for (const next of timeline.after(last)) {
+    if (examined === maxExamined || entries.length === Math.min(limit, maxPageSize))
+      return { entries, cursor: `${last?.atNs}+${last?.id}` };
+    examined += 1;
+    last = next;
+    const entry = matchesCategory(next.category, query) && recallEvent(next.event, deps);
+    if (entry && matchesFilter(entry, query)) entries.push(entry);
   }
   return { entries, cursor: undefined };
 }
@@ -78,21 +78,7 @@ export const recallEvent = (event: SyncEvent, deps: RecallDeps): RecalledEvent =
   objection: deps.ledger.has(event.id) ? undefined : findObjectingTrait(deps.personality, event),
 });
 
-/** The timestamp of the last event examined, and how many events with that timestamp were. */
-interface Cursor {
-  readonly tsNs: bigint;
-  readonly examined: number;
-}
-
-function parseCursor(text: string): Cursor | undefined {
-  const match = /^(-?\d{1,19})\+(\d{1,9})$/.exec(text);
-  if (match === null) return undefined;
-  return { tsNs: BigInt(match[1] ?? 0), examined: Number(match[2]) };
-}
-
-function cursorAfter(examined: readonly SyncEvent[], start: Cursor | undefined): string {
-  const tsNs = examined.at(-1)?.tsNs ?? 0n;
-  const withSameTime = examined.filter((event) => event.tsNs === tsNs).length;
-  const before = start?.tsNs === tsNs ? start.examined : 0;
-  return `${tsNs}+${before + withSameTime}`;
+function parseCursor(text = ""): Position | undefined {
+  const [, atNs, id] = /^(-?\d{1,19})\+(\w+)$/.exec(text) ?? [];
+  return atNs === undefined || id === undefined ? undefined : { atNs: BigInt(atNs), id };
 }

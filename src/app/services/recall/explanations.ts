@@ -5,35 +5,20 @@
  * from a summary of older events, such as a checkpoint, plus all later events.
  */
 
-import { msOf, nsOfMs, secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { isReconnect } from "../../../nara/events/presence.ts";
+import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import {
   actorOf,
   embedsKey,
   encodeSyncEvent,
   isSigned,
   newestFirst,
-  oldestFirst,
   type SyncEvent,
   targetOf,
 } from "../../../nara/events/sync-event.ts";
 import type { OnlineState } from "../../../nara/identity/appearance.ts";
-import {
-  isLivenessEvidence,
-  livenessTtlMs,
-  maxSkewMs,
-  unknownLife,
-} from "../../../nara/life/evidence.ts";
+import { isLivenessEvidence } from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
-import { reportedUptime, reportsAbout } from "../../../nara/life/go-accounting.ts";
-import {
-  incompleteUntilMs,
-  uptimeBeforeS,
-  uptimePeriods,
-  withoutIncompleteHistory,
-} from "../../../nara/life/incomplete-history.ts";
 import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";
-import { startClaimsIn, toLifeReports } from "../../../nara/life/report-parsing.ts";
 import { applyLimits, sumPoints } from "../../../nara/projections/clout-limits.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
@@ -86,14 +71,9 @@ export const maxReasonsShown = 60;
 export type BeliefView = ReturnType<typeof explainBeliefs>[number];
 export type ReasonView = BeliefView["reasons"][number];
 
-/**
- * Returns this nara's beliefs about the nara `name`, each with the events behind it.
- *
- * @param agoMs How far to look back, or 0 for the present. Past beliefs are reconstructed from the
- *   events that are still in the ledger.
- */
-export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDeps) =>
-  explain(name, agoMs, nara).map(({ reasons, ...belief }) => ({
+/** Returns this nara's beliefs about the nara `name`, each with the events behind it. */
+export const explainBeliefs = (name: string, nara: ExplanationDeps) =>
+  explain(name, nara).map(({ reasons, ...belief }) => ({
     ...belief,
     nara: name,
     reasons: reasons
@@ -120,7 +100,7 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
     vouchers: nara.ledger.trustOf(id)?.vouchers ?? [],
     /** The beliefs about the event's actor and target that depend on the event. */
     effects: [...new Set([actorOf(event), targetOf(event)])].flatMap((about) =>
-      explain(about, 0, nara).flatMap(({ belief, reasons }) => {
+      explain(about, nara).flatMap(({ belief, reasons }) => {
         const reason = reasons.find((candidate) => candidate.event.id === id);
         return reason === undefined ? [] : { about, belief, value: reason.value };
       }),
@@ -131,11 +111,10 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
   };
 }
 
-function explain(name: string, agoMs: number, nara: ExplanationDeps): readonly Explained[] {
-  const atMs = msOf(nara.clock.nowNs()) - agoMs;
-  const input = agoMs === 0 ? nara.lives.inputOf(name) : earlierInput(name, atMs, nara);
-  return [...explainLife(name, input, nara), explainClout(name, agoMs, nara)];
-}
+const explain = (name: string, nara: ExplanationDeps): readonly Explained[] => [
+  ...explainLife(name, nara.lives.inputOf(name), nara),
+  explainClout(name, nara),
+];
 
 const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> = {
   online: ({ online }) => Number(online === "ONLINE"),
@@ -144,60 +123,6 @@ const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> 
   "last-restart": ({ lastRestartS }) => lastRestartS,
   uptime: ({ totalUptimeS }) => totalUptimeS,
 };
-
-/**
- * Reconstructs the input for a life at an earlier time. Past states are not stored, so only the
- * events in the ledger can be used. If the early history is incomplete, its uptime is the part of
- * today's total that later events do not account for. Within it, only checkpoints tell the uptime.
- */
-function earlierInput(name: string, nowMs: number, { lives, clock }: ExplanationDeps): LifeInput {
-  const all = lives.trustedEventsAbout(name);
-  const { totalUptimeS, startTimeS, restarts } = lives.lifeOf(name);
-  const [first, ...later] = oldestFirst(all.filter(embedsKey));
-  // A village forgets a person's earlier visits, including the first.
-  const firstMs = msOf(first?.tsNs ?? 0n);
-  const isForgotten = startTimeS > 0 && firstMs - startTimeS * 1000 > livenessTtlMs;
-  const sinceMs = Math.max(incompleteUntilMs(all), isForgotten ? firstMs - maxSkewMs : 0);
-  const hasEarlierHistory = sinceMs > 0 && nowMs >= sinceMs;
-  const laterStarts = later.filter(({ kind, tsNs }) => kind === "hey-there" && !isReconnect(tsNs));
-  const earlierTotals = isForgotten &&
-    hasEarlierHistory && {
-      startMs: startTimeS * 1000,
-      restarts: Math.max(0, restarts - laterStarts.length),
-    };
-  const earlierUptimeS = hasEarlierHistory
-    ? uptimeBeforeS(uptimePeriods(name, all), totalUptimeS, secondsOf(clock.nowNs()))
-    : 0;
-  const events = all.filter(({ tsNs }) => msOf(tsNs) < nowMs);
-  const reports = toLifeReports(events, {
-    name,
-    firstSeenMs: nowMs,
-    isOurs: !lives.mayBeGoNara(name),
-    believesHeyThere: () => true,
-  });
-  // An observer that was never connected takes everything from the reports.
-  const context = {
-    nowMs,
-    offlineIntervals: [{ fromMs: undefined, toMs: undefined }],
-    timeoutMs: livenessTtlMs,
-    reports: withoutIncompleteHistory(reports, sinceMs)
-      // `earlierUptimeS` already includes the checkpoints of the incomplete history.
-      .filter(({ type, atMs }) => !(hasEarlierHistory && type === "checkpoint" && atMs < sinceMs))
-      .sort((a, b) => a.atMs - b.atMs),
-    reportedStartMs: startClaimsIn(name, events).agreedMs,
-  };
-  // A run whose end nobody has reported was still going on.
-  const { isUp } = reportedUptime(reportsAbout(name, events));
-  const isRunningThen = isUp && nowMs >= sinceMs;
-  const evidence = isRunningThen
-    ? [{ kind: "event", atMs: nowMs, timeoutMs: livenessTtlMs } as const]
-    : [];
-  return {
-    summary: { ...unknownLife, ...earlierTotals, uptimeMs: Math.max(0, earlierUptimeS) * 1000 },
-    evidence,
-    context,
-  };
-}
 
 /** Returns the latest summary in the input, with its source and the evidence after it. */
 function latestSummary({ summary, evidence, context }: LifeInput) {
@@ -260,26 +185,18 @@ function explainLife(
   });
 }
 
-/** Returns the events behind the clout that this nara gave `name` some time ago, newest first. */
-export function weighEvents(
-  name: string,
-  agoMs: number,
-  { clock, ledger, projections }: ExplanationDeps,
-) {
-  const atMs = msOf(clock.nowNs()) - agoMs;
-  const atS = Math.floor(atMs / 1000);
-  const terms = newestFirst(ledger.about(name))
-    // The present score also counts the events of naras whose clocks are ahead.
-    .filter(({ tsNs }) => agoMs === 0 || tsNs <= nsOfMs(atMs + 1))
-    .flatMap((event) => {
-      const contribution = projections.clout.contributionOf(event, atS);
-      return contribution?.name === name ? { ...contribution, event } : [];
-    });
+/** Returns the events behind the clout that this nara gives `name`, newest first. */
+export function weighEvents(name: string, { clock, ledger, projections }: ExplanationDeps) {
+  const nowS = secondsOf(clock.nowNs());
+  const terms = newestFirst(ledger.about(name)).flatMap((event) => {
+    const contribution = projections.clout.contributionOf(event, nowS);
+    return contribution?.name === name ? { ...contribution, event } : [];
+  });
   return applyLimits(terms, projections.clout.limitsOf(name));
 }
 
-function explainClout(name: string, agoMs: number, nara: ExplanationDeps): Explained {
-  const terms = weighEvents(name, agoMs, nara);
+function explainClout(name: string, nara: ExplanationDeps): Explained {
+  const terms = weighEvents(name, nara);
   const reasons = terms.map(({ event, points }) => ({ event, value: points }));
   const value = sumPoints(terms);
   return { belief: "clout", value, online: undefined, summary: undefined, reasons };

@@ -8,9 +8,11 @@ import { unlimited } from "../../../nara/testing/unlimited-clout.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { createIgnoredEvents } from "../../../nara/trust/ignored-events.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
+import { openGate } from "../../testing/open-gate.ts";
 import type { RecalledEvent } from "./event-filter.ts";
 import { type EventQuery, eventPage } from "./event-pages.ts";
 import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
+import { createTimeline } from "./timeline.ts";
 
 const s = 1_000_000_000n;
 const everything: EventQuery = { limit: 10 };
@@ -36,6 +38,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000, personality = g
     ignoredEvents,
     ingestion: { arrivalOf: () => ({ path: "zine" as const, from: "bob" }) },
   };
+  const timeline = createTimeline(nara, openGate);
   return {
     clock,
     ledger,
@@ -44,8 +47,8 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000, personality = g
     ignoredEvents,
     recall: {
       event: (id: string) => explainEvent(id, nara),
-      beliefs: (name: string, agoMs: number) => explainBeliefs(name, agoMs, nara),
-      page: (query: EventQuery) => eventPage(query, nara),
+      beliefs: (name: string) => explainBeliefs(name, nara),
+      page: (query: EventQuery) => eventPage(query, timeline, nara),
     },
   };
 }
@@ -101,7 +104,7 @@ test("an event counts as this nara's if this nara is its actor or target", () =>
 test("an ignored tease is listed in its place, on exactly one page, with the trait", () => {
   const stored = [999, 1000, 1001].map((atS) => tease(atS, "ann", "bob"));
   const { recall, ignoredEvents } = memoryOf(stored, 1000, { ...giver.personality, chill: 90 });
-  const event = tease(1000, "ann", "me");
+  const event = { ...tease(1000, "ann", "me"), id: "f".repeat(32) };
   ignoredEvents.add(event);
   expect(recall.event(event.id)).toMatchObject({ isHearsay: false, objection: "chill" });
   const entries = readAllPages(recall, { ...everything, limit: 1 });
@@ -190,7 +193,7 @@ test("each belief comes with its summary, and with the later events that changed
   passUntil((nowS + 5) * 1000);
   await clock.pass({ seconds: 5 });
 
-  const beliefs = recall.beliefs("bob", 0);
+  const beliefs = recall.beliefs("bob");
   expect(beliefs.map(({ belief }) => belief)).toEqual([
     "online",
     "start-time",
@@ -204,14 +207,14 @@ test("each belief comes with its summary, and with the later events that changed
     summary: { source: "reports", value: 4 },
     reasons: [{ id: heyThere.id, value: 5 }],
   });
-  expect(recall.beliefs("nobody", 0).every(({ total }) => total === 0)).toBe(true);
+  expect(recall.beliefs("nobody").every(({ total }) => total === 0)).toBe(true);
 });
 
 test("clout is explained by the newest teases, whose points add up to it", () => {
   const nowS = Number(memoryOf([]).clock.nowNs() / s);
   const teases = Array.from({ length: 100 }, (_, index) => tease(nowS - index, "ann", "bob"));
   const cloutAfter = (events: readonly SyncEvent[]) =>
-    memoryOf(events).recall.beliefs("ann", 0).at(-1);
+    memoryOf(events).recall.beliefs("ann").at(-1);
   const few = cloutAfter(teases.slice(0, 2));
   expect(few?.reasons.map(({ id }) => id)).toEqual([teases[0]?.id, teases[1]?.id]);
   expect(few?.reasons.reduce((sum, { value = 0 }) => sum + value, 0)).toBe(few?.value);
@@ -219,10 +222,10 @@ test("clout is explained by the newest teases, whose points add up to it", () =>
   expect([many?.reasons.length, many?.total]).toEqual([maxReasonsShown, 100]);
 });
 
-test("a search covers the whole ledger, a part of it in each request", () => {
+test("a filter covers the whole ledger, a part of it in each request", () => {
   const newer = Array.from({ length: 4500 }, (_, index) => tease(index + 2, "cleo", "bob"));
   const { recall } = memoryOf([tease(1, "ann", "bob"), ...newer], 5000);
-  const query = { ...everything, terms: [{ word: "ANN", names: [], keys: [] }] };
+  const query = { ...everything, nara: "ann" };
   expect(recall.page(query)).toEqual({ entries: [], cursor: expect.any(String) });
   expect(readAllPages(recall, query)).toMatchObject([{ type: "tease" }]);
 });
@@ -234,43 +237,4 @@ test("an event's explanation includes its arrival path and its effects on belief
   expect(found).toMatchObject({ author: undefined, arrival: { path: "zine", from: "bob" } });
   expect(found?.effects).toMatchObject([{ about: "ann", belief: "clout" }]);
   expect(JSON.parse(found?.source ?? "")).toMatchObject({ id: event.id, svc: "social" });
-});
-
-test("earlier beliefs keep the totals of the visits that the ledger has forgotten", () => {
-  const { clock, ledger, lives, recall } = memoryOf([]);
-  const nowS = Number(clock.nowNs() / s);
-  const [startS, arrivalS] = [nowS - 500_000, nowS - 7200];
-  lives.restore("bob", {
-    online: "OFFLINE",
-    startMs: startS * 1000,
-    restarts: 12,
-    lastRestartMs: arrivalS * 1000,
-    uptimeMs: 9_000_000,
-    claimedMs: 0,
-    lastSeenMs: (arrivalS + 200) * 1000,
-  });
-  const heyThere = newSyncEvent("hey-there", BigInt(arrivalS) * s, { From: "bob", PublicKey: "k" });
-  for (const event of [heyThere, chau(arrivalS + 200, "bob")]) addEvent(ledger, event);
-  const values = recall.beliefs("bob", 3_600_000).map(({ belief, value }) => [belief, value]);
-  expect(Object.fromEntries(values)).toMatchObject({
-    "start-time": startS,
-    restarts: 12,
-    uptime: 9000,
-  });
-});
-
-test("beliefs can be reconstructed for an earlier time", () => {
-  const { clock, ledger, lives, recall } = memoryOf([]);
-  const nowS = Number(clock.nowNs() / s);
-  addEvent(ledger, chau(nowS - 60, "bob"));
-  lives.recordContact("bob", (nowS - 90) * 1000);
-  lives.recordEvent({ ...chau(nowS - 60, "bob"), emitter: "bob" });
-  addEvent(
-    ledger,
-    newSyncEvent("hey-there", BigInt(nowS - 7200) * s, { From: "bob", PublicKey: "k" }),
-  );
-  const onlineBefore = (agoMs: number) => recall.beliefs("bob", agoMs)[0];
-  expect(onlineBefore(0)).toMatchObject({ belief: "online", online: "OFFLINE", total: 1 });
-  expect(onlineBefore(3_600_000)).toMatchObject({ value: 0, total: 1 });
-  expect(onlineBefore(7_200_000 - 1000)).toMatchObject({ online: "ONLINE", value: 1 });
 });

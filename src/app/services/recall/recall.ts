@@ -1,33 +1,51 @@
 /**
- * Lets pages inspect the ledger: a paginated search, single events, and the events behind
+ * Lets pages inspect the ledger: its events page by page, single events, earlier opinions, and the events behind
  * each belief (a value that the nara derives from events). All of this is too large for the view,
  * and is fetched with commands.
  */
 
 import { ok } from "../../../nara/base/result.ts";
-import { wholeNumber } from "../../../nara/base/schemas.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { coordinatesService } from "../../../nara/services/coordinates/coordinates.ts";
 import { gateService } from "../gate.ts";
-import { ownCloutService } from "../own-clout/own-clout.ts";
+import { gridNames, ownCloutService } from "../own-clout/own-clout.ts";
 import { describeRelationship, distances, lifeViewOf, noRelationship } from "./details.ts";
-import { type EventQuery, eventPage, eventQuery } from "./event-pages.ts";
+import { type EventQuery, eventPage, eventQuery, moment } from "./event-pages.ts";
 import { explainBeliefs, explainEvent } from "./explanations.ts";
+import { opinionsAt } from "./past-opinions.ts";
+import { createTimeline, describeTimeline } from "./timeline.ts";
 import { describeUptime } from "./uptime-evidence.ts";
 
 export const recallService = builtInService({
   name: "recall",
   needs: { coordinates: coordinatesService, gate: gateService, ownClout: ownCloutService },
   setup(nara, { coordinates, gate, ownClout }) {
+    const timeline = createTimeline(nara, gate.forPages);
+    const at = (atMs: number) => opinionsAt(atMs, nara, timeline, gate);
     return {
       commands: {
-        recallEvents: query([eventQuery], (wanted: EventQuery) => eventPage(wanted, nara)),
+        describeTimeline: query([], () => describeTimeline(timeline, nara)),
+        /**
+         * Like `listClout`, `compareOpinions` and `explainOpinion`, at any earlier moment. They fetch
+         * nothing, so call `listClout` first.
+         */
+        replayClout: query([moment], (atMs: number) => at(atMs).scores()),
+        replayOpinions: query(
+          [gridNames, gridNames, moment],
+          (givers: string[], subjects: string[], atMs: number) =>
+            at(atMs).compare(givers, subjects),
+        ),
+        replayOpinion: query(
+          [shortText, shortText, moment],
+          (giver: string, subject: string, atMs: number) => at(atMs).explain(giver, subject),
+        ),
+        recallEvents: query([eventQuery], (wanted: EventQuery) =>
+          eventPage(wanted, timeline, nara),
+        ),
         /** Returns null if the event is unknown. */
         explainEvent: query([shortText], (id: string) => explainEvent(id, nara) ?? null),
-        explainBeliefs: query([shortText, wholeNumber(0)], (name: string, agoMs: number) =>
-          explainBeliefs(name, agoMs, nara),
-        ),
+        explainBeliefs: query([shortText], (name: string) => explainBeliefs(name, nara)),
         listDistances: query([], () => distances(coordinates.place(), nara.neighbours())),
         describeRelationship: command({
           takes: [shortText],

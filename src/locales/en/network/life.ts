@@ -46,14 +46,6 @@ export const life = {
   },
   beliefs: {
     title: "Beliefs about this nara",
-    moment: "As of",
-    moments: {
-      now: "now",
-      hour: "an hour ago",
-      sixHours: "6 hours ago",
-      day: "a day ago",
-      week: "a week ago",
-    },
     summary: {
       own: (time: string, value: string) => `Our own summary (up to ${time}): ${value}.`,
       bootstrapPeers: (time: string, value: string) =>

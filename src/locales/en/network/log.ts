@@ -49,6 +49,7 @@ export const log = {
     live: "live",
     held: "on hold",
     paused: "paused",
+    past: "replay",
     offline: "offline",
     busy: "server busy",
   },
@@ -61,6 +62,9 @@ export const log = {
   list: "Events, newest first",
   loading: "Loading…",
   empty: "No events yet.",
+  nothingRemembered: "Nothing is remembered from before this moment.",
+  /** Replaces the time of an event that is known only by its day. */
+  sometime: "sometime",
   nothingFound: "No events found.",
   found: (count: number, hasMore: boolean) => `${withThinSpaces(count)}${hasMore ? "+" : ""} found`,
   notFound: (name: ShownName) =>
@@ -107,7 +111,6 @@ export const log = {
     phrase`“${plain(kind)}” message to ${recipient ?? plain("everybody")}`,
   messages: "messages",
   noMessages: "Nothing found. Messages aren't stored, so only those from now on show up here.",
-  heartbeats: "heartbeats",
   routine: "pings and heartbeats",
   ignored: (reason: string) => `ignored: ${reason}`,
   rejected: (reason: string) => `rejected: ${reason}`,

@@ -5,3 +5,4 @@ export * from "./map.ts";
 export * from "./memory.ts";
 export * from "./opinions.ts";
 export * from "./page.ts";
+export * from "./rewind.ts";

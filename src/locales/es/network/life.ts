@@ -45,14 +45,6 @@ export const life: typeof english.life = {
   },
   beliefs: {
     title: "Lo que creemos de este nara",
-    moment: "Momento",
-    moments: {
-      now: "ahora",
-      hour: "hace una hora",
-      sixHours: "hace 6 horas",
-      day: "hace un día",
-      week: "hace una semana",
-    },
     summary: {
       own: (time, value) => `Nuestro resumen (hasta el ${time}): ${value}.`,
       bootstrapPeers: (time, value) => `Resumen de los residentes (hasta el ${time}): ${value}.`,

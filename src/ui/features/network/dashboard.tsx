@@ -16,6 +16,8 @@ import { LogPanel } from "./log/log-panel.tsx";
 import { MapPanel, type MapPanelProps } from "./map/map-panel.tsx";
 import { MemoryPanel, type MemoryPanelProps } from "./memory/memory-panel.tsx";
 import { OpinionsPanel } from "./opinions/opinions-panel.tsx";
+import { createRewind } from "./rewind/rewind.ts";
+import { Strip } from "./rewind/strip.tsx";
 import "./dashboard.css";
 
 const noDetails = { nara: undefined, giver: undefined, subject: undefined };
@@ -29,7 +31,12 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
   const current = () => props.selection.tab ?? "log";
 
   const filter = createMemo(() => props.selection.nara ?? props.selection.about);
+  const rewind = createRewind(props);
   const panelProps = mergeProps(props, {
+    source: rewind.source,
+    get past() {
+      return rewind.past();
+    },
     selection: mergeProps(props.selection, {
       get nara() {
         return filter();
@@ -135,6 +142,11 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
                 })}
           >
             <Show when={tab === (isWide() ? "log" : current())}>
+              <Show when={tab === "log" || tab === "opinions"}>
+                <Boundary>
+                  <Strip rewind={rewind} />
+                </Boundary>
+              </Show>
               <FilterNotice />
             </Show>
             <Boundary>{panels[tab]()}</Boundary>
@@ -142,8 +154,9 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
         )}
       </For>
       <Details
-        source={props.source}
+        source={rewind.source}
         selection={props.selection}
+        past={rewind.past()}
         isPane={isWide()}
         onShowLog={showLog}
         onClose={() => props.onSelect(noDetails)}

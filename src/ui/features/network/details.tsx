@@ -1,5 +1,5 @@
 /** The one place for the details of the selected nara or opinion. */
-import { createMemo, type JSX, Match, type ParentProps, Switch } from "solid-js";
+import { createMemo, type JSX, Match, type ParentProps, Show, Switch } from "solid-js";
 import { Boundary } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
@@ -19,6 +19,7 @@ interface SelectionDetailsProps extends Omit<PanelProps, "onSelect"> {
 
 export const Details = (props: SelectionDetailsProps) => {
   const texts = useNetworkTexts("opinions");
+  const { presentOnly } = useNetworkTexts("rewind");
   const { shownName } = useDisplay().names;
   const opinion = createMemo(() => {
     const { giver, subject } = props.selection;
@@ -42,7 +43,12 @@ export const Details = (props: SelectionDetailsProps) => {
           <Frame
             title={<Prose text={texts.pair(shownName(pair.giver), shownName(pair.subject))} />}
           >
-            <OpinionDetails source={props.source} pair={pair} onOpenEvent={props.onShowLog} />
+            <OpinionDetails
+              source={props.source}
+              past={props.past}
+              pair={pair}
+              onOpenEvent={props.onShowLog}
+            />
           </Frame>
         )}
       </Match>
@@ -55,6 +61,9 @@ export const Details = (props: SelectionDetailsProps) => {
               </>
             }
           >
+            <Show when={props.past}>
+              <p class="soft">{presentOnly}</p>
+            </Show>
             <LifePanel source={props.source} name={name} onShowLog={props.onShowLog} />
           </Frame>
         )}

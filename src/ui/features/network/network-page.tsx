@@ -4,7 +4,7 @@
  */
 
 import { useSearchParams } from "@solidjs/router";
-import { createComputed, createEffect, createRoot, onCleanup } from "solid-js";
+import { createComputed, createEffect, createRoot, onCleanup, untrack } from "solid-js";
 import { createStore } from "solid-js/store";
 import { LabLink } from "../../components/lab-link.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
@@ -12,8 +12,15 @@ import { usePage } from "../../context/page-context.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { FoldedReason } from "../moderation/fold.tsx";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
-import { hasDetails, type NetworkSelection, type NetworkSource, tabs } from "./base/source.ts";
+import {
+  hasDetails,
+  type NetworkSelection,
+  type NetworkSource,
+  type PlaceStore,
+  tabs,
+} from "./base/source.ts";
 import { Dashboard } from "./dashboard.tsx";
+import { maxSearchLength } from "./log/log-controls.tsx";
 
 /** The page displays the selected name, so a link must not be able to put a sentence there. */
 const possibleName = /^[\p{L}\p{Nd}._-]{1,63}$/u;
@@ -42,7 +49,18 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
     );
     const tab = tabs.find((name) => name === search.tab);
     const event = search.event?.toString() || undefined;
-    setSelection({ tab, nara, about, giver, subject, event });
+    const atMs = 1000 * Number(search.at?.toString().match(/^\d{1,10}$/));
+    setSelection({
+      tab,
+      nara,
+      about,
+      giver,
+      subject,
+      event,
+      atMs: atMs > 0 && atMs < untrack(client.nowMs) ? atMs : undefined,
+      search: search.search?.toString().slice(0, maxSearchLength),
+      categories: search.categories?.toString(),
+    });
   });
   /**
    * Details have one history entry, so Back closes them, and returns to them from their events.
@@ -53,12 +71,20 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
     const [wasOpen, isOpen] = [hasDetails(selection), hasDetails(next)];
     const isClosing = wasOpen && !isOpen && !change.event && !change.about;
     const hasOwnEntry = history.state?.isDetailsEntry === true;
+    const { atMs, ...texts } = next;
     if (isClosing && hasOwnEntry) history.back();
     else
-      setSearch(next, {
-        replace: isClosing || wasOpen === isOpen,
-        state: { isDetailsEntry: isOpen && (hasOwnEntry || !wasOpen) },
-      });
+      setSearch(
+        { ...texts, at: atMs && atMs / 1000 },
+        {
+          replace: isClosing || wasOpen === isOpen,
+          state: { isDetailsEntry: isOpen && (hasOwnEntry || !wasOpen), place: placeStore.read() },
+        },
+      );
+  };
+  const placeStore: PlaceStore = {
+    read: () => history.state?.place,
+    write: (place) => isSheetOpen() || history.replaceState({ ...history.state, place }, ""),
   };
   return (
     <div class="network-page">
@@ -66,6 +92,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
         <Dashboard
           source={source}
           selection={selection}
+          placeStore={placeStore}
           resizeLink={
             <Link view="settings" search="?network">
               {props.texts.memory.resize}

@@ -35,6 +35,28 @@ export interface NetworkSelection {
   readonly subject?: string | undefined;
   /** The id of the event that is unfolded in the log. */
   readonly event?: string | undefined;
+  /** The moment to which the log and the opinions are rewound. The default is the present. */
+  readonly atMs?: number | undefined;
+  /** The text in the log's search field. */
+  readonly search?: string | undefined;
+  /** The chosen categories of the log, separated by spaces. */
+  readonly categories?: string | undefined;
+}
+
+/** An earlier moment, and whether the nara has the events from which to replay it. */
+export interface Past {
+  readonly atMs: number;
+  readonly state: "remembered" | "forgotten" | "incomplete";
+}
+
+/** Returns whether the opinions of a moment can be shown. Those of the present always can. */
+export const isKnown = (past: Past | undefined): boolean =>
+  past === undefined || past.state === "remembered";
+
+/** Holds the reader's place in the log for one entry of the browser's history. */
+export interface PlaceStore {
+  read(): unknown;
+  write(place: unknown): void;
 }
 
 export const hasDetails = ({ nara, giver, subject }: NetworkSelection): boolean =>
@@ -44,6 +66,9 @@ export interface PanelProps {
   /** Not reactive: the panels are rebuilt for another source. */
   readonly source: NetworkSource;
   readonly selection: NetworkSelection;
+  /** The moment to show. During a drag, it is ahead of the selection's. */
+  readonly past?: Past | undefined;
+  readonly placeStore?: PlaceStore;
   /** Shows and reports what the author of an event has written. The lab has no strangers. */
   readonly WrittenReason?: Component<{ readonly activity: ActivityOf<"tease" | "gossip"> }>;
   /** Changes the given parts of the selection. `undefined` clears a part. */

@@ -1,6 +1,6 @@
 /** The panel about the selected nara: its life as a timeline, and all else that is known about it. */
-import { createMemo, createSignal, Show } from "solid-js";
-import { Fold, Select } from "../../../components/controls.tsx";
+import { createMemo, Show } from "solid-js";
+import { Fold } from "../../../components/controls.tsx";
 import { shownOnline } from "../../../connection/connection-status.ts";
 import { useTexts } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
@@ -82,11 +82,7 @@ export const LifePanel = (props: LifePanelProps) => {
       </button>
       <div class="life-folds">
         <Fold title={texts.beliefs.title} startsOpen>
-          <Beliefs
-            {...props}
-            hasPast={uptime.value()?.hasTimeline !== false}
-            onOpenEvent={props.onShowLog}
-          />
+          <Beliefs {...props} onOpenEvent={props.onShowLog} />
         </Fold>
         <Show when={periods().length > 0}>
           <Fold title={texts.byDay}>
@@ -112,30 +108,13 @@ export const LifePanel = (props: LifePanelProps) => {
   );
 };
 
-const hoursAgo = { now: 0, hour: 1, sixHours: 6, day: 24, week: 7 * 24 };
-type Moment = keyof typeof hoursAgo;
-
 /** A separate component, so that the beliefs are queried only while they are unfolded. */
-const Beliefs = (props: LifePanelProps & OpensEvents & { readonly hasPast: boolean }) => {
-  const texts = useNetworkTexts("life").beliefs;
-  const [moment, setMoment] = createSignal<Moment>("now");
-  const query = createQueryWith(
-    props.source,
-    "explainBeliefs",
-    () => [props.name, props.hasPast ? hoursAgo[moment()] * 3_600_000 : 0],
-    { pollIntervalMs },
-  );
+const Beliefs = (props: LifePanelProps & OpensEvents) => {
+  const query = createQueryWith(props.source, "explainBeliefs", () => [props.name], {
+    pollIntervalMs,
+  });
   return (
     <>
-      <Show when={props.hasPast}>
-        <Select
-          label={texts.moment}
-          values={Object.keys(hoursAgo) as Moment[]}
-          labelOf={(option) => texts.moments[option]}
-          chosen={moment()}
-          onChoose={setMoment}
-        />
-      </Show>
       <QueryError error={query.error()} />
       <BeliefList beliefs={query.value() ?? []} onOpenEvent={props.onOpenEvent} />
     </>

@@ -15,6 +15,7 @@ import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
 import type { TracedMessage, TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import type { ShownResult } from "../../../connection/nara-client.ts";
 import { type LogItem, type TracedDrop, toDroppedItem, toRecalledItem } from "./log-items.ts";
+import { matchesItem } from "./log-search.ts";
 
 export interface LogState {
   /** Newest first. */
@@ -33,23 +34,29 @@ export interface LogState {
 
 export interface LogFeedDeps {
   fetchPage(query: EventQuery): Promise<ShownResult<RecalledPage>>;
-  matches(item: LogItem, filter: LogFilter): boolean;
+  /** Returns whether the user's search, if there is one, lists an item. */
+  isFound(item: LogItem): boolean;
   /** Returns whether the list must hold still. */
   isHeld(): boolean;
   onChange(state: LogState): void;
 }
 
 export interface LogFeed {
-  /** Loads the newest matching events, even if the list is held. */
+  /**
+   * Loads the newest matching events, even if the list is held. If only the moment has changed, the
+   * old items stay until then, so that the list does not flicker during a drag.
+   */
   search(filter: LogFilter): Promise<void>;
   /** Appends older events. Does nothing during another request. */
   loadMore(): Promise<void>;
+  /** Lists the buffered changes, even if the list is held. */
+  flush(): void;
   record(batch: TraceBatch): void;
   /** Reports that entries of the trace were missed. */
   invalidate(): void;
   /**
    * Discards what the nara has sent so far, because it may no longer be shown. The reader keeps their
-   * place: the listed events are read again, and none is added.
+   * place: the listed events are read again, and none is added among them.
    */
   reset(): Promise<void>;
   /** Updates the list or, if it is held, only the number of new items. Call it periodically. */
@@ -68,6 +75,8 @@ export const emptyLog: LogState = {
 };
 
 const pageSize = 500;
+/** A drag loads a first page for each frame. */
+const rewoundPageSize = 100;
 /** The capacity of the buffer, and of the window unless the user scrolls further. */
 export const maxLiveEvents = 5000;
 const maxDrops = 500;
@@ -76,7 +85,11 @@ const maxCopies = 3;
 /** Spaces out automatic reloads in proportion to their cost. */
 const cooldownTicksPerRequest = 3;
 
-export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedDeps): LogFeed {
+/** The order of arrival would hint at the real times of events that are known only by their day. */
+const newestFirst = (a: LogItem, b: LogItem): number =>
+  b.atMs - a.atMs || (isWholeDay(a.atMs) ? Number(a.key > b.key) - Number(a.key < b.key) : 0);
+
+export function createLogFeed({ fetchPage, isFound, isHeld, onChange }: LogFeedDeps): LogFeed {
   let state = emptyLog;
   let filter: LogFilter = {};
   const stored = new Map<string, LogItem>();
@@ -95,6 +108,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
   let listedUnstored: readonly LogItem[] = [];
   const copies = new BoundedMap<string, readonly TracedOrigin[]>(maxLiveEvents);
   let newCount = 0;
+  let hasArrivals = false;
   let isStale = false;
   let cooldownTicks = 0;
   let activeRead: symbol | undefined;
@@ -107,8 +121,8 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
   const publishItems = (): void =>
     publish({
       items: [...stored.values(), ...listedUnstored.filter(({ key }) => !stored.has(key))]
-        .filter(({ atMs }) => end === undefined || atMs >= end.atMs || isWholeDay(atMs))
-        .sort((a, b) => b.atMs - a.atMs),
+        .filter(({ atMs }) => end === undefined || atMs >= end.atMs)
+        .sort(newestFirst),
       storedCount: stored.size,
       loaded: end === undefined ? "all" : "part",
     });
@@ -122,15 +136,22 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
       else stored.set(id, item);
     }
     changes.clear();
-    listedUnstored = listUnstored().filter((item) => matches(item, filter));
+    listedUnstored = listUnstored().filter((item) => matchesItem(item, filter));
     newCount = 0;
+    hasArrivals = false;
+    // Each change arranges the whole window anew, and that of a search may be the whole ledger.
+    cooldownTicks = Math.max(cooldownTicks, Math.floor(stored.size / maxLiveEvents));
     publishItems();
   };
 
-  /** Reads a full page. Returns undefined if that fails, or if a later read has started. */
+  /**
+   * Reads at least `count` events, and all from the time `downToMs` on. Returns undefined if that
+   * fails, or if a later read has started.
+   */
   const read = async (
     start: string | undefined,
-    count = pageSize,
+    count: number,
+    downToMs = Infinity,
   ): Promise<RecalledPage | undefined> => {
     const thisRead = Symbol();
     activeRead = thisRead;
@@ -138,12 +159,21 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     let page: RecalledPage = { entries: [], cursor: start };
     let result: ShownResult<RecalledPage>;
     do {
-      result = await fetchPage({ ...filter, cursor: page.cursor, limit: pageSize });
+      result = await fetchPage({
+        ...filter,
+        cursor: page.cursor,
+        limit: Math.min(count, pageSize),
+      });
       if (activeRead !== thisRead) return undefined;
       cooldownTicks += cooldownTicksPerRequest;
       if (!result.ok) break;
       page = { ...result.value, entries: [...page.entries, ...result.value.entries] };
-    } while (page.cursor !== undefined && page.entries.length < count);
+    } while (
+      page.cursor !== undefined &&
+      (page.entries.length < count || (page.entries.at(-1)?.atMs ?? 0) >= downToMs)
+    );
+    // The items of another moment must not stay in place of those that have failed to load.
+    if (!result.ok && state.loaded === "nothing") publish(emptyLog);
     publish({ error: result.ok ? undefined : String(result.error) });
     activeRead = undefined;
     isStale ||= !result.ok;
@@ -152,17 +182,17 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
 
   const append = ({ entries, cursor }: RecalledPage): void => {
     for (const event of entries) stored.set(event.id, toRecalledItem(event));
-    // An event that is known only by its day says nothing about where the page ends.
-    const oldest = entries.findLast(({ atMs }) => !isWholeDay(atMs));
-    end = cursor === undefined ? undefined : { cursor, atMs: oldest?.atMs ?? 0 };
+    end = cursor === undefined ? undefined : { cursor, atMs: entries.at(-1)?.atMs ?? 0 };
   };
+
+  const isTooLarge = (): boolean => stored.size > maxLiveEvents && !filter.isSearch;
 
   const mustHold = (): boolean => state.loaded !== "nothing" && isHeld();
 
   const reload = async (): Promise<void> => {
     isStale = false;
     changes.clear();
-    const page = await read(undefined);
+    const page = await read(undefined, filter.untilMs === undefined ? pageSize : rewoundPageSize);
     if (page === undefined) return;
     if (mustHold()) {
       isStale = true;
@@ -171,6 +201,11 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     stored.clear();
     append(page);
     applyChanges();
+  };
+
+  const countArrival = (item: LogItem): void => {
+    hasArrivals = true;
+    if (isFound(item)) newCount += 1;
   };
 
   const recordCopy = (key: string, origin: TracedOrigin): void => {
@@ -183,7 +218,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     const item = toDroppedItem(drop);
     if (item !== undefined && !drops[item.outcome].has(item.key)) {
       drops[item.outcome].set(item.key, item);
-      if (matches(item, filter)) newCount += 1;
+      if (matchesItem(item, filter)) countArrival(item);
     } else if ("event" in drop && drop.reason !== "own_echo") {
       recordCopy(item?.key ?? drop.event.id, drop.origin);
     }
@@ -198,13 +233,13 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     const item = { key: `message.${atMs}.${messageCount}`, atMs, outcome, message };
     const earlier = messages.get(message.kind) ?? [];
     messages.set(message.kind, [item, ...earlier].slice(0, maxMessagesPerKind));
-    if (matches(item, filter)) newCount += 1;
+    if (matchesItem(item, filter)) countArrival(item);
   };
 
   const recordStored = (item: LogItem): void => {
-    if (!matches(item, filter)) return;
+    if (!matchesItem(item, filter)) return;
     changes.set(item.key, item);
-    if (!stored.has(item.key)) newCount += 1;
+    if (!stored.has(item.key)) countArrival(item);
   };
 
   const recordRemoval = (id: string): void => {
@@ -214,17 +249,24 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
 
   return {
     search(newFilter) {
+      const isMove =
+        JSON.stringify({ ...filter, untilMs: 0 }) === JSON.stringify({ ...newFilter, untilMs: 0 });
+      const keepsItems = isMove && filter.untilMs !== newFilter.untilMs;
       filter = newFilter;
       newCount = 0;
-      publish(emptyLog);
+      publish(keepsItems ? { loaded: "nothing" } : emptyLog);
       return reload();
     },
     async loadMore() {
       if (activeRead !== undefined || state.loaded !== "part") return;
-      const page = await read(end?.cursor);
+      // A search doubles its window, so that it arranges the ledger only a few times.
+      const page = await read(end?.cursor, Math.max(pageSize, filter.isSearch ? stored.size : 0));
       if (page === undefined) return;
       append(page);
       publishItems();
+    },
+    flush() {
+      if (state.loaded !== "nothing") applyChanges();
     },
     record({ entries, omitted }) {
       for (const entry of entries) {
@@ -246,20 +288,31 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
       for (const items of [changes, drops.ignored, drops.rejected, messages, copies]) items.clear();
       listedUnstored = [];
       isStale = true;
-      if (state.loaded === "nothing") return reload();
-      const page = await read(undefined, stored.size + newCount);
+      if (state.loaded === "nothing") {
+        publish(emptyLog);
+        return reload();
+      }
+      const endMs = end?.atMs ?? -Infinity;
+      const page = await read(undefined, pageSize, endMs);
       if (page === undefined) return;
       const listed = new Set(stored.keys());
       stored.clear();
       append(page);
-      for (const key of stored.keys()) if (!listed.has(key)) stored.delete(key);
+      // The window now ends further down, and what lies there moves no row.
+      for (const [key, { atMs }] of stored)
+        if (!listed.has(key) && atMs >= endMs) stored.delete(key);
       publishItems();
     },
     async tick() {
       cooldownTicks -= 1;
       if (mustHold() || activeRead !== undefined) publish({});
-      else if ((isStale || stored.size > maxLiveEvents) && cooldownTicks <= 0) await reload();
-      else if (state.loaded !== "nothing" && changes.size + newCount > 0) applyChanges();
+      else if ((isStale || isTooLarge()) && cooldownTicks <= 0) await reload();
+      else if (
+        state.loaded === "nothing" ||
+        (filter.isSearch && stored.size > maxLiveEvents && cooldownTicks > 0)
+      )
+        return;
+      else if (changes.size > 0 || hasArrivals) applyChanges();
     },
     findUnstored: (key) => listUnstored().find((item) => item.key === key),
   };

@@ -66,7 +66,7 @@ const happenings: readonly Happening[] = [
 ];
 
 /**
- * Arranges the items in rows. If a group is open, all its items follow it.
+ * Arranges the items in rows.
  *
  * @param items newest first
  * @param cards the postcards that the nara has seen, or undefined to leave journeys ungrouped
@@ -75,7 +75,6 @@ export function groupItems(
   items: readonly LogItem[],
   cards: readonly Activity[] | undefined,
   isResident: IsResident,
-  openKey?: string,
 ): readonly (LogItem | Group)[] {
   // A rejected event may be a forgery, so it always has a row of its own.
   const accepted = items.filter(
@@ -91,10 +90,24 @@ export function groupItems(
   return items.flatMap((item): readonly (LogItem | Group)[] => {
     const group = groupOf.get(item);
     if (group === undefined) return [item];
-    if (item !== group.anchor) return [];
-    return group.key === openKey ? [group, ...group.items] : [group];
+    return item === group.anchor ? [group] : [];
   });
 }
+
+/** Returns whether a row is the group of the item with this key. */
+export const isGroupOf = (row: LogItem | Group, key: string | undefined): row is Group =>
+  key !== undefined && "items" in row && row.items.some((item) => item.key === key);
+
+/**
+ * Lets the items of the open group follow it. A group's own key changes when an earlier event joins
+ * it, so it is named by the key of any of its items.
+ */
+export const unfoldGroup = (rows: readonly (LogItem | Group)[], itemKey: string | undefined) =>
+  itemKey === undefined
+    ? rows
+    : rows.flatMap<LogItem | Group>((row) =>
+        isGroupOf(row, itemKey) ? [row, ...row.items] : [row],
+      );
 
 function groupJourneys(items: readonly EventItem[], cards: readonly Activity[]): readonly Group[] {
   const itemOf = new Map<Activity, EventItem>(items.toReversed().map((item) => [item.event, item]));

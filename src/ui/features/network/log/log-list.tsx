@@ -6,6 +6,7 @@ import {
   createSignal,
   For,
   type JSX,
+  on,
   onCleanup,
   onMount,
   type ParentProps,
@@ -17,6 +18,12 @@ import { useNetworkTexts } from "../base/network-texts.ts";
 import { CategoryDot } from "../base/panel.tsx";
 import "./log-list.css";
 
+/** The row at the top of the list, and how far it is scrolled out of view. */
+export interface ListPosition<Row> {
+  readonly row: Row;
+  readonly offsetPx: number;
+}
+
 interface LogListProps<Row> {
   readonly label: string;
   /** Newest first. A row keeps its DOM nodes as long as it keeps its key. */
@@ -26,6 +33,12 @@ interface LogListProps<Row> {
   readonly onNearEnd?: () => void;
   /** Reports whether the list is scrolled, under the mouse, or has the keyboard focus. */
   readonly onReading?: (isReading: boolean) => void;
+  /** Reports the position after each scroll. It is undefined at the top. */
+  readonly onScroll?: (position: ListPosition<Row> | undefined) => void;
+  /** Each new value is scrolled to, as soon as the list is visible. */
+  readonly target?: ListPosition<Row> | undefined;
+  /** Returns the heading of the section that a row is in. */
+  readonly sectionOf?: (row: Row) => string;
   /** Receives the element that scrolls. */
   readonly ref?: (scroller: HTMLElement) => void;
   readonly children: (row: () => Row) => JSX.Element;
@@ -99,6 +112,51 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
     if (last && last.index + prefetchedRows >= props.rows.length) props.onNearEnd?.();
   });
 
+  const [position, setPosition] = createSignal<ListPosition<Row>>();
+  const trackPosition = (): void => {
+    const topPx = scroller()?.scrollTop ?? 0;
+    const item = topPx >= 1 ? virtualizer.getVirtualItemForOffset(topPx) : undefined;
+    const row = item && props.rows[item.index];
+    setScrolled(topPx >= 1);
+    setPosition(row && { row, offsetPx: topPx - item.start });
+    props.onScroll?.(position());
+  };
+  const scrollTo = ({ row, offsetPx }: ListPosition<Row>): void => {
+    const index = props.rows.findIndex(({ key }) => key === row.key);
+    virtualizer.getTotalSize();
+    const [element, item] = [scroller(), virtualizer.measurementsCache[index]];
+    if (element && item && Math.abs(element.scrollTop - item.start - offsetPx) >= 1)
+      element.scrollTop = item.start + offsetPx;
+    trackPosition();
+  };
+  const isVisible = createMemo(() => slots().size > 0);
+  let reached: ListPosition<Row> | undefined;
+  createEffect(
+    on([() => props.target, isVisible], ([target]) => {
+      if (target === undefined || target === reached || !isVisible()) return;
+      reached = target;
+      scrollTo(target);
+    }),
+  );
+  // Rows that come or go above must not move the one that is being read.
+  createEffect(
+    on(
+      () => props.rows,
+      (rows, before) => {
+        const top = position();
+        if (!top || !scroller()?.scrollTop) return;
+        const indexIn = (list = rows) => list.findIndex(({ key }) => key === top.row.key);
+        if (before && indexIn(before) >= 0 && indexIn(before) !== indexIn()) scrollTo(top);
+      },
+    ),
+  );
+  const headingAt = (index: number): string | undefined => {
+    const [above, own] = [props.rows[index - 1], props.rows[index]].map(
+      (row) => row && props.sectionOf?.(row),
+    );
+    return own === above ? undefined : own;
+  };
+
   /** The log is a single tab stop. The arrow keys move between rows with a `tabindex`. */
   const moveFocus: JSX.EventHandler<HTMLElement, KeyboardEvent> = (event) => {
     if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
@@ -135,6 +193,9 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
             aria-setsize={props.unloadedCount ? -1 : props.rows.length}
             style={{ top: `${slot().start}px` }}
           >
+            <Show when={headingAt(slot().index)}>
+              {(heading) => <h3 class="log-heading">{heading()}</h3>}
+            </Show>
             <Boundary>{props.children(row)}</Boundary>
           </li>
         );
@@ -154,7 +215,7 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
         props.ref?.(element);
         onMount(() => setScroller(element));
       }}
-      onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop >= 1)}
+      onScroll={trackPosition}
       onKeyDown={(event) => {
         moveFocus(event);
         jumpToEdge(event);
@@ -166,6 +227,13 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
       }
       onFocusOut={() => setKeyboardFocus(undefined)}
     >
+      <Show when={props.sectionOf && position()}>
+        {(top) => (
+          <div class="log-current" aria-hidden="true">
+            <p class="log-heading">{props.sectionOf?.(top().row)}</p>
+          </div>
+        )}
+      </Show>
       <ul style={{ height: `${virtualizer.getTotalSize()}px` }}>
         <For each={[...slots().keys()]}>{renderSlot}</For>
       </ul>

@@ -11,18 +11,22 @@ import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
-import { CategoryFilter, type LogCategory, SearchField } from "./log-controls.tsx";
+import { useMomentTexts } from "../rewind/moment-texts.ts";
+import { CategoryFilter, parseCategories, SearchField } from "./log-controls.tsx";
 import { createLogFeed, emptyLog } from "./log-feed.ts";
-import { type Group, groupItems } from "./log-groups.ts";
+import { type Group, groupItems, isGroupOf, unfoldGroup } from "./log-groups.ts";
 import { type LogItem, messagesKind, toRecalledItem } from "./log-items.ts";
 import { LogList } from "./log-list.tsx";
+import { createLogPlace, type Unfolded } from "./log-place.ts";
 import { GroupRow, ItemDetails, ItemRow } from "./log-rows.tsx";
-import { matchesItem, parseSearch } from "./log-search.ts";
+import { createRowTest, parseSearch, type Row, searchRows } from "./log-search.ts";
 import type { LogWording } from "./log-wording.ts";
 import "./log-panel.css";
 
 /** The list changes at most this often, however busy the network is. */
 const tickMs = 1000;
+/** A search reads on until it has found this many rows, and then as the user scrolls. */
+const minResults = 500;
 
 export const LogPanel = (props: PanelProps) => {
   const { source } = props;
@@ -38,29 +42,42 @@ export const LogPanel = (props: PanelProps) => {
   };
   let scroller: HTMLElement | undefined;
 
-  const [searchText, setSearchText] = createSignal("");
-  const [categories, setCategories] = createSignal<readonly LogCategory[]>([]);
+  const { day } = useMomentTexts();
+
+  const words = createMemo(() => parseSearch(props.selection.search ?? ""));
+  const categories = createMemo(() => parseCategories(props.selection.categories));
   const filter = createMemo<LogFilter>(
     () => ({
       categories: categories().length > 0 ? categories() : undefined,
       nara: props.selection.nara,
-      terms: parseSearch(searchText(), wording),
+      isSearch: words() !== "",
+      untilMs: props.past?.atMs,
     }),
     {},
     { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) },
   );
-  const isFiltered = (): boolean =>
-    Boolean(filter().categories || filter().nara || filter().terms?.length);
+  const isFiltered = (): boolean => Boolean(filter().categories || filter().nara || words());
+  const shownNames = createMemo(
+    () =>
+      words() &&
+      [source.view.me, ...source.view.neighbours].map(({ name }) => names.shownName(name)).join(),
+  );
+  const isFound = createMemo(
+    on([words, shownNames, () => catalogue.jokes.about], () =>
+      words() ? createRowTest(words(), wording) : undefined,
+    ),
+  );
 
   const [log, setLog] = createSignal(emptyLog);
   const items = createMemo(() => log().items);
   const loaded = createMemo(() => log().loaded);
   const [isPaused, setPaused] = createSignal(false);
   const [isReading, setReading] = createSignal(false);
+  /** The key of an item of the open group. */
   const [openGroup, setOpenGroup] = createSignal<string>();
   const feed = createLogFeed({
     fetchPage: (query) => source.request("recallEvents", [query]),
-    matches: (item, filter) => matchesItem(item, filter, wording),
+    isFound: (item) => isFound()?.(item) ?? true,
     isHeld: () => mode() !== "live",
     onChange: setLog,
   });
@@ -105,27 +122,36 @@ export const LogPanel = (props: PanelProps) => {
   );
 
   const isResident = (name: string): boolean => names.kindOf(name) === "resident";
+  const grouped = createMemo(() => {
+    const { nara, untilMs = Infinity } = filter();
+    const cards = listSeenCards(source.view.postcards, source.view.me.name).filter(
+      ({ atMs }) => atMs <= untilMs,
+    );
+    // A filter by nara finds only a part of a journey, which would suggest a wrong outcome.
+    return groupItems(items(), nara ? undefined : cards, isResident);
+  });
+  const found = createMemo(() => {
+    const test = isFound();
+    return test ? searchRows(grouped(), test) : grouped();
+  });
+  // An unfolded item stays in view when an older page makes it part of a group.
+  const unfoldedKey = createMemo(() => openGroup() ?? (pinnedKey() ? undefined : selectedKey()));
+  const unfoldedGroup = createMemo(() => found().find((row) => isGroupOf(row, unfoldedKey())));
   const rows = createMemo(() => {
-    const first = pinned();
-    const cards = listSeenCards(source.view.postcards, source.view.me.name);
-    // A search lists what it has found. A filter by nara finds only a part of a journey, which would
-    // suggest a wrong outcome.
-    const all = filter().terms?.length
-      ? items()
-      : groupItems(items(), filter().nara ? undefined : cards, isResident, openGroup());
+    const [first, all] = [pinned(), unfoldGroup(found(), unfoldedKey())];
     return first ? [first, ...all.filter(({ key }) => key !== first.key)] : all;
   });
-  const nestedItems = createMemo((): readonly LogItem[] =>
-    rows().flatMap((row) => (row.key === openGroup() && "items" in row ? row.items : [])),
-  );
-  const isUnfolded = createMemo(() =>
-    rows().some(({ key }) => key === selectedKey() || key === openGroup()),
+  const isNested = (row: Row): boolean =>
+    row.key !== pinnedKey() && (unfoldedGroup()?.items.some((item) => item === row) ?? false);
+  const isUnfolded = createMemo(
+    () => unfoldedGroup() !== undefined || rows().some(({ key }) => key === selectedKey()),
   );
   const mode = (): keyof typeof texts.modes => {
     if (isPaused()) return "paused";
-    return items().length > 0 && (isReading() || isUnfolded()) ? "held" : "live";
+    return rows().length > 0 && (isReading() || isUnfolded()) ? "held" : "live";
   };
   const shownMode = (): keyof typeof texts.modes => {
+    if (props.past) return "past";
     if (mode() !== "live" || !isCutOff(source.view)) return mode();
     return source.view.plaza.state === "waiting" ? "busy" : "offline";
   };
@@ -137,43 +163,72 @@ export const LogPanel = (props: PanelProps) => {
   const unloadedCount = createMemo(
     on(items, () => {
       if (loaded() !== "part") return 0;
-      return isFiltered() ? 1 : Math.max(1, source.view.memory.held - log().storedCount);
+      return isFiltered() || props.past
+        ? 1
+        : Math.max(1, source.view.memory.held - log().storedCount);
     }),
   );
 
-  const showNewest = (): void =>
-    batch(() => {
-      scroller?.scrollTo(0, 0);
-      setOpenGroup(undefined);
-      setClickedKeys([]);
-      void feed.search(filter());
-    });
-  createEffect(on(filter, showNewest));
+  const place = createLogPlace({
+    store: props.placeStore,
+    view: () => JSON.stringify([filter(), words()]),
+    rows,
+    hasLoaded: (atMs) =>
+      loaded() === "all" || (loaded() === "part" && (items().at(-1)?.atMs ?? atMs) < atMs),
+    unfolded: () => ({ group: openGroup(), item: pinnedKey() ? undefined : selectedKey() }),
+  });
+  const hasEnoughResults = (): boolean => !words() || found().length >= minResults;
+  createEffect(
+    on([log, place.isRestoring, hasEnoughResults], ([{ error }, isRestoring, hasEnough]) => {
+      // The feed ignores a call during the request that has published this state.
+      if (error === undefined && (isRestoring || !hasEnough)) queueMicrotask(feed.loadMore);
+    }),
+  );
+
+  const showFromTop = (unfolded?: Unfolded): void => {
+    scroller?.scrollTo(0, 0);
+    setOpenGroup(unfolded?.group);
+    setClickedKeys(unfolded?.item ? [unfolded.item] : []);
+  };
+  createEffect(
+    on([filter, words], ([current], before) =>
+      batch(() => {
+        showFromTop(place.restore());
+        if (current === before?.[0]) feed.flush();
+        else void feed.search(current);
+      }),
+    ),
+  );
   const deselect = (): void => {
     if (selectedKey()) props.onSelect({ event: undefined });
   };
-  createEffect(on(categories, deselect, { defer: true }));
-  const resume = (): void => {
-    setPaused(false);
-    props.onSelect({ event: undefined });
-    showNewest();
-  };
+  const resume = (): void =>
+    batch(() => {
+      setPaused(false);
+      props.onSelect({ event: undefined });
+      showFromTop();
+      void feed.search(filter());
+    });
 
+  const isEmpty = createMemo(() => found().length === 0);
+  const isLoading = createMemo(
+    () => loaded() === "nothing" || (loaded() === "part" && !hasEnoughResults()),
+  );
   const summary = (): string => {
-    if (loaded() === "nothing") return log().error === undefined ? texts.loading : "";
-    if (items().length === 0 && categories().includes(messagesKind)) return texts.noMessages;
-    if (items().length === 0) return isFiltered() ? texts.nothingFound : texts.empty;
-    return isFiltered() ? texts.found(items().length, loaded() === "part") : "";
+    if (!isEmpty()) return isFiltered() ? texts.found(found().length, loaded() !== "all") : "";
+    if (isLoading()) return log().error === undefined ? texts.loading : "";
+    if (categories().includes(messagesKind)) return texts.noMessages;
+    if (isFiltered()) return texts.nothingFound;
+    return props.past ? texts.nothingRemembered : texts.empty;
   };
   // Announce the result of a search once, and not again for each new event.
-  const isEmpty = createMemo(() => items().length === 0);
-  const announcement = createMemo(on([loaded, isEmpty], summary));
+  const announcement = createMemo(on([isLoading, isEmpty, words], summary));
 
   const renderItem = (item: () => LogItem) => (
     <ItemRow
       item={item()}
       wording={wording}
-      isNested={nestedItems().includes(item())}
+      isNested={isNested(item())}
       isOpen={item().key === selectedKey()}
       onToggle={() => toggle(item())}
     >
@@ -191,8 +246,12 @@ export const LogPanel = (props: PanelProps) => {
     <GroupRow
       group={group()}
       wording={wording}
-      isOpen={group().key === openGroup()}
-      onToggle={() => setOpenGroup(group().key === openGroup() ? undefined : group().key)}
+      isOpen={group() === unfoldedGroup()}
+      onToggle={() => {
+        const isOpen = group() === unfoldedGroup();
+        setOpenGroup(isOpen ? undefined : group().lead.key);
+        if (isOpen && !pinnedKey()) deselect();
+      }}
     />
   );
 
@@ -205,7 +264,11 @@ export const LogPanel = (props: PanelProps) => {
           <span class="log-mode" data-mode={shownMode()}>
             {texts.modes[shownMode()]}
           </span>
-          <SearchField onInput={deselect} onSearch={setSearchText} />
+          <SearchField
+            value={props.selection.search ?? ""}
+            onInput={deselect}
+            onSearch={(search) => props.onSelect({ search, event: selectedKey() })}
+          />
           <button type="button" onClick={() => (isPaused() ? resume() : setPaused(true))}>
             {isPaused() ? texts.resume : texts.pause}
           </button>
@@ -217,7 +280,10 @@ export const LogPanel = (props: PanelProps) => {
           text={texts.principle(names.shownName(source.view.me.name), source.view.memory.held)}
         />
       </Principle>
-      <CategoryFilter chosen={categories()} onChange={setCategories} />
+      <CategoryFilter
+        chosen={categories()}
+        onChange={(chosen) => props.onSelect({ categories: chosen.join(" ") })}
+      />
       <QueryError error={log().error ?? explanation()?.error()} />
       <Show when={pinnedKey() && !pinned() && explanation()?.value() === null}>
         <p class="notice">
@@ -253,6 +319,9 @@ export const LogPanel = (props: PanelProps) => {
           unloadedCount={unloadedCount()}
           onNearEnd={feed.loadMore}
           onReading={setReading}
+          onScroll={place.track}
+          target={place.target()}
+          sectionOf={(row) => day(((isNested(row) && unfoldedGroup()) || row).atMs)}
         >
           {/* The casts are safe, because a group and an item never share a key. */}
           {(row) =>

@@ -1,6 +1,6 @@
 /** Draws the rows of the event log, and the details into which an item unfolds. */
 
-import { createSignal, For, type ParentProps, Show } from "solid-js";
+import { createMemo, createSignal, For, type ParentProps, Show } from "solid-js";
 import { Dynamic } from "solid-js/web";
 import { type Activity, namesOf } from "../../../../app/activity/activity.ts";
 import type { Journey } from "../../../../app/activity/journeys.ts";
@@ -14,7 +14,6 @@ import { Face } from "../../../components/creature.tsx";
 import { Prose } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
-import { dayMs } from "../../../context/time.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { PanelProps } from "../base/source.ts";
 import type { Group } from "./log-groups.ts";
@@ -22,15 +21,11 @@ import { type LogItem, narasOf } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
 import {
   describeEffect,
-  describeGroup,
-  describeGroupOutcome,
-  describeItem,
-  describeOutcome,
   describeRoute,
+  describeRow,
   describeSignature,
   explainDrop,
   type LogWording,
-  quoteItem,
   remarkOn,
 } from "./log-wording.ts";
 
@@ -52,6 +47,7 @@ interface GroupProps extends DisclosureProps {
 /** The row of a happening. Its events follow it as rows of their own while it is open. */
 export const GroupRow = (props: GroupProps) => {
   const { texts, names } = props.wording;
+  const words = createMemo(() => describeRow(props.group, props.wording));
   const describeStops = ({ summary: { actor }, route }: Journey): ShownText => {
     if (route === undefined) return texts.unknownRoute;
     // A carrier knows the route only up to itself.
@@ -72,12 +68,11 @@ export const GroupRow = (props: GroupProps) => {
           picture={<Face name={faceOfGroup(props.group)} size={28} />}
           note={
             <>
-              <Prose text={describeGroupOutcome(props.group, props.wording)} />{" "}
-              <span class="log-chevron" />
+              <Prose text={words().note} /> <span class="log-chevron" />
             </>
           }
         >
-          <Prose boldNames text={describeGroup(props.group, props.wording)} />
+          <Prose boldNames text={words().sentence} />
         </LogLine>
       </button>
       <Show when={props.isOpen && props.group.journey}>
@@ -96,42 +91,45 @@ export const GroupRow = (props: GroupProps) => {
 /** The row of one item. Its children are rendered only while it is unfolded. */
 export const ItemRow = (
   props: ParentProps<DisclosureProps & ItemProps & { readonly isNested: boolean }>,
-) => (
-  <div
-    class="log-row"
-    classList={{ unfolded: props.isOpen, nested: props.isNested }}
-    data-outcome={props.item.outcome}
-  >
-    <button
-      type="button"
-      tabindex="-1"
-      aria-expanded={props.isOpen}
-      onClick={() => props.onToggle()}
+) => {
+  const words = createMemo(() => describeRow(props.item, props.wording));
+  return (
+    <div
+      class="log-row"
+      classList={{ unfolded: props.isOpen, nested: props.isNested }}
+      data-outcome={props.item.outcome}
     >
-      <LogLine
-        time={<RowTime atMs={props.item.atMs} />}
-        category={props.item.event && categoryOf(props.item.event)}
-        picture={
-          <Face name={props.item.event ? faceOf(props.item.event) : senderOf(props)} size={28} />
-        }
-        note={<Prose text={describeOutcome(props.item, props.wording)} />}
+      <button
+        type="button"
+        tabindex="-1"
+        aria-expanded={props.isOpen}
+        onClick={() => props.onToggle()}
       >
-        <Prose boldNames text={describeItem(props.item, props.wording)} />
-        <Show when={quoteItem(props.item, props.wording)}>
-          {(words) => (
-            <>
-              {" "}
-              <span class="log-quote">
-                <Prose text={words()} />
-              </span>
-            </>
-          )}
-        </Show>
-      </LogLine>
-    </button>
-    <Show when={props.isOpen}>{props.children}</Show>
-  </div>
-);
+        <LogLine
+          time={<RowTime atMs={props.item.atMs} />}
+          category={props.item.event && categoryOf(props.item.event)}
+          picture={
+            <Face name={props.item.event ? faceOf(props.item.event) : senderOf(props)} size={28} />
+          }
+          note={<Prose text={words().note} />}
+        >
+          <Prose boldNames text={words().sentence} />
+          <Show when={words().quote}>
+            {(quote) => (
+              <>
+                {" "}
+                <span class="log-quote">
+                  <Prose text={quote()} />
+                </span>
+              </>
+            )}
+          </Show>
+        </LogLine>
+      </button>
+      <Show when={props.isOpen}>{props.children}</Show>
+    </div>
+  );
+};
 
 interface DetailsProps extends ItemProps {
   /** What the nara knows about a stored event: null if nothing, and undefined until it responds. */
@@ -252,14 +250,13 @@ const Fact = (props: { readonly name: string; readonly values: readonly ShownTex
   </>
 );
 
-/** Shows the time of day or, after a day or if that is not known, the date. */
+/** Shows the time of day. The day is in the heading above. */
 const RowTime = (props: { readonly atMs: number }) => {
-  const { now, catalogue } = useDisplay();
+  const { dates } = useDisplay().catalogue;
+  const { sometime } = useNetworkTexts("log");
   return (
     <Time atMs={props.atMs}>
-      {now() - props.atMs < dayMs && !isWholeDay(props.atMs)
-        ? catalogue.dates.timeWithSeconds(props.atMs)
-        : catalogue.dates.shortDate(props.atMs)}
+      {isWholeDay(props.atMs) ? sometime : dates.timeWithSeconds(props.atMs)}
     </Time>
   );
 };

@@ -1,63 +1,61 @@
-/** Turns what the user types into search terms, and filters the items of the trace. */
+/**
+ * Filters and searches the log.
+ *
+ * A search lists a row exactly if the row shows all of its words: in its sentence, its quote, its note
+ * or, for a word such as "21:28", its time. A group that does not show them gives way to the rows of
+ * its events that do. Nothing that takes a tap counts, and neither does a name that is not shown.
+ */
 
-import {
-  type LogFilter,
-  matchesFilter,
-  type SearchTerm,
-} from "../../../../app/services/recall/event-filter.ts";
-import { blankFacts, jokesByKey } from "../../../../locales/event-wording.ts";
-import { plain } from "../../../../locales/phrase.ts";
+import { isWholeDay } from "../../../../app/gate/days.ts";
+import { type LogFilter, matchesFilter } from "../../../../app/services/recall/event-filter.ts";
 import { hasWords } from "../../../../nara/codec/written-text.ts";
 import { eventCategories } from "../../../../worker/protocol.ts";
-import type { LogItem } from "./log-items.ts";
-import { messagesKind } from "./log-items.ts";
-import { describeItem, describeOutcome, type LogWording } from "./log-wording.ts";
+import type { Group } from "./log-groups.ts";
+import { type LogItem, messagesKind } from "./log-items.ts";
+import { describeRow, type LogWording } from "./log-wording.ts";
 
-interface SearchDeps extends Pick<LogWording, "texts"> {
-  readonly catalogue: Pick<LogWording["catalogue"], "events" | "jokes">;
-  readonly names: Pick<LogWording["names"], "namesMatching">;
+export type Row = LogItem | Group;
+
+/** Returns the words of a search. Keyboards lack the typographic quotes of the page. */
+export const parseSearch = (text: string): string => text.replace(/[\s'’"“”«»]+/g, " ").trim();
+
+/** Returns a test of whether a row shows all words. It judges each item only once. */
+export function createRowTest(words: string, wording: LogWording): (row: Row) => boolean {
+  const hasTime = /\d:\d/.test(words);
+  const results = new WeakMap<Row, boolean>();
+  const shownText = (row: Row): string => {
+    const { sentence, quote = "", note } = describeRow(row, wording);
+    const showsTime = hasTime && !isWholeDay(row.atMs);
+    return `${showsTime ? wording.catalogue.dates.timeWithSeconds(row.atMs) : ""} ${sentence} ${quote} ${note}`;
+  };
+  return (row) => {
+    const result = results.get(row) ?? hasWords(shownText(row), words);
+    results.set(row, result);
+    return result;
+  };
 }
 
-/** Splits a search into words, and looks each one up in the names and texts of the page. */
-export function parseSearch(
-  text: string,
-  { texts, catalogue, names }: SearchDeps,
-): readonly SearchTerm[] {
-  const sentences = [...Object.entries(catalogue.events), ...Object.entries(texts.reports)];
-  const labels = Object.entries(texts.paths);
-  const keyedTexts = [
-    ...jokesByKey(catalogue.jokes),
-    ...Object.entries(texts.remarks),
-    ...Object.entries(texts.traits),
-    ["heartbeat", texts.heartbeats] as const,
-    ...sentences.map(([type, sentence]) => [type, sentence(blankFacts)] as const),
-    ...labels.map(([key, label]) => [key, label(blankFacts.actor)] as const),
-    ["hearsay", texts.hearsay(plain(""))] as const,
-  ];
-  return (text.match(/[^\s'’"“”«»():,]+/g) ?? []).map((word) => ({
-    word,
-    names: names.namesMatching(word),
-    keys: keyedTexts.filter(([, shown]) => hasWords(String(shown), word)).map(([key]) => key),
-  }));
-}
+/** @param rows with all groups closed */
+export const searchRows = (rows: readonly Row[], isFound: (row: Row) => boolean): readonly Row[] =>
+  rows
+    .flatMap((row): readonly Row[] => {
+      if (isFound(row)) return [row];
+      return "items" in row ? row.items.filter(isFound) : [];
+    })
+    .sort((a, b) => b.atMs - a.atMs);
 
-/** Returns whether an item passes the filter. A drop is also found by its reason. */
-export function matchesItem(item: LogItem, filter: LogFilter, wording: LogWording): boolean {
+/** Returns whether an item passes the filter. */
+export function matchesItem(item: LogItem, filter: LogFilter): boolean {
+  if (item.atMs > (filter.untilMs ?? Infinity)) return false;
   if (item.outcome === "stored") return matchesFilter(item.event, filter);
   const wantsMessages = filter.categories?.includes(messagesKind);
   if (!("reason" in item) && !wantsMessages) return false;
-  const terms = (filter.terms ?? []).filter(
-    ({ word }) =>
-      !hasWords(`${describeItem(item, wording)} ${describeOutcome(item, wording)}`, word),
-  );
-  // The default filter must hide neither a forged ping nor one whose words have just matched.
-  const isWanted = item.outcome === "rejected" || Boolean(filter.terms?.length);
-  const { categories = isWanted ? eventCategories : undefined } = filter;
-  if (item.event !== undefined) return matchesFilter(item.event, { ...filter, categories, terms });
+  // The default filter must not hide a forged ping.
+  const { categories = item.outcome === "rejected" ? eventCategories : undefined } = filter;
+  if (item.event !== undefined) return matchesFilter(item.event, { ...filter, categories });
   const { kind, peer } = item.message;
   return (
     (wantsMessages || (filter.categories?.includes(kind) ?? true)) &&
-    (filter.nara === undefined || filter.nara === peer) &&
-    terms.every(({ names }) => names.some((name) => name === peer))
+    (filter.nara === undefined || filter.nara === peer)
   );
 }

@@ -18,12 +18,25 @@ import type { DroppedItem, LoggedEvent, LogItem } from "./log-items.ts";
 export interface LogWording {
   readonly texts: NetworkTexts["log"];
   readonly catalogue: Pick<Catalogue, "common" | "dates" | "drops" | "events" | "jokes">;
-  readonly names: Pick<NaraNames, "shownName" | "namesMatching" | "kindOf">;
+  readonly names: Pick<NaraNames, "shownName" | "kindOf">;
   /** The nara whose log this is. */
   readonly me: { readonly name: string; readonly personality: Personality };
 }
 
-/** Returns the sentence of a row.  */
+/** Returns all words of a folded row. The log draws and searches the same. */
+export const describeRow = (
+  row: LogItem | Group,
+  wording: LogWording,
+): { sentence: Phrase; quote?: ShownText | undefined; note: ShownText } =>
+  "items" in row
+    ? { sentence: describeGroup(row, wording), note: describeGroupOutcome(row, wording) }
+    : {
+        sentence: describeItem(row, wording),
+        quote: quoteItem(row, wording),
+        note: describeOutcome(row, wording),
+      };
+
+/** Returns the sentence of an item's row. */
 export function describeItem(item: LogItem, wording: LogWording): Phrase {
   const { texts, names } = wording;
   if (item.event === undefined) {
@@ -126,7 +139,7 @@ const isOwnAction = (event: LoggedEvent): boolean =>
     (event.type === "postcard-return" && event.actor === event.target));
 
 /** Returns the note at the end of a group's row: how much of the happening the nara remembers. */
-export function describeGroupOutcome({ items, lead }: Group, wording: LogWording): ShownText {
+function describeGroupOutcome({ items, lead }: Group, wording: LogWording): ShownText {
   const count = items.filter(({ outcome }) => outcome === "stored").length;
   const item = items.find(({ event }) => isOwnAction(event)) ?? lead;
   return count === 0 ? describeOutcome(item, wording) : wording.texts.rememberedCount(count);

@@ -2,9 +2,12 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { activityOf, toActivity } from "../../../../app/activity/event-activity.ts";
 import { eventPage } from "../../../../app/services/recall/event-pages.ts";
+import { createTimeline } from "../../../../app/services/recall/timeline.ts";
+import { openGate } from "../../../../app/testing/open-gate.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import { log as texts } from "../../../../locales/en/network/log.ts";
+import { log as spanish } from "../../../../locales/es/network/log.ts";
 import { jokeOf } from "../../../../locales/event-wording.ts";
 import type { DropReason } from "../../../../nara/base/drops.ts";
 import { nsOfMs } from "../../../../nara/base/nanoseconds.ts";
@@ -17,17 +20,19 @@ import { addEvent } from "../../../../nara/testing/add-event.ts";
 import { createIgnoredEvents } from "../../../../nara/trust/ignored-events.ts";
 import { findObjectingTrait } from "../../../../nara/trust/personality-filter.ts";
 import { asShownName } from "../../../../shared/display-name.ts";
+import { createVirtualClock } from "../../../../simulation/virtual-clock.ts";
 import { sampleEvent } from "../../../testing/sample-event.ts";
 import { createLogFeed, emptyLog, maxLiveEvents } from "./log-feed.ts";
-import { groupItems } from "./log-groups.ts";
-import { messagesKind, toRecalledItem } from "./log-items.ts";
-import { matchesItem, parseSearch } from "./log-search.ts";
+import { groupItems, unfoldGroup } from "./log-groups.ts";
+import { type LoggedEvent, messagesKind, toRecalledItem } from "./log-items.ts";
+import { createRowTest, parseSearch, type Row, searchRows } from "./log-search.ts";
 import {
   describeEffect,
   describeGroup,
   describeItem,
   describeOutcome,
   describeRoute,
+  describeRow,
   describeSignature,
   type LogWording,
   quoteItem,
@@ -40,7 +45,6 @@ const wording: LogWording = {
   names: {
     shownName: (name) => asShownName(name === "ann" ? "Lumi" : String(name)),
     kindOf: (name) => (["bram", "pim"].includes(name) ? "resident" : "person"),
-    namesMatching: (text) => (hasWords("Lumi", text) ? ["ann"] : []),
   },
   me: { name: "me", personality: { chill: 75, agreeableness: 90, sociability: 10 } },
 };
@@ -58,15 +62,19 @@ async function openLog(history: readonly SyncEvent[] = []) {
   const ledger = createLedger({ capacity: 20_000 });
   const nara = {
     ledger,
+    clock: createVirtualClock(),
     me: wording.me,
     personality: wording.me.personality,
     ignoredEvents: createIgnoredEvents("me"),
     ingestion: { arrivalOf: (id: string) => (ledger.has(id) ? zine : undefined) },
   };
   for (const event of history) addEvent(ledger, event);
+  const timeline = createTimeline(nara, openGate);
+  let isFound = createRowTest("", wording);
   const feed = createLogFeed({
-    fetchPage: async (query) => (log.isBroken ? err("no response") : ok(eventPage(query, nara))),
-    matches: (item, filter) => matchesItem(item, filter, wording),
+    fetchPage: async (query) =>
+      log.isBroken ? err("no response") : ok(eventPage(query, timeline, nara)),
+    isFound: (item) => isFound(item),
     isHeld: (): boolean => log.isHeld,
     onChange: (state) => {
       log.state = state;
@@ -86,7 +94,10 @@ async function openLog(history: readonly SyncEvent[] = []) {
     state: emptyLog,
     isHeld: false,
     isBroken: false,
-    search: (text: string) => feed.search({ terms: parseSearch(text, wording) }),
+    search(text: string) {
+      isFound = createRowTest(parseSearch(text), wording);
+      return feed.search({ isSearch: text !== "" });
+    },
     store(event: SyncEvent) {
       addEvent(ledger, event);
       trace({ type: "stored", atMs: nowMs, origin: zine, event: activityOf(event, nara) });
@@ -100,7 +111,7 @@ async function openLog(history: readonly SyncEvent[] = []) {
     async settle() {
       for (let tick = 0; tick < 10; tick++) await feed.tick();
     },
-    times: (): number[] => log.state.items.map(({ atMs }) => atMs),
+    times: (): number[] => log.state.items.filter(isFound).map(({ atMs }) => atMs),
     lines: (): string[] =>
       log.state.items.map(
         (item) => `${describeItem(item, wording)} | ${describeOutcome(item, wording)}`,
@@ -138,6 +149,28 @@ describe("the feed", () => {
     log.isHeld = false;
     await log.settle();
     expect(log.times()).toEqual([5, 2]);
+  });
+
+  test("a reset keeps all that a reader has loaded, however many events have arrived unseen", async () => {
+    const log = await openLog(teases(1200));
+    await log.feed.loadMore();
+    const listed = log.times();
+    log.isHeld = true;
+    for (const event of teases(700, 2000)) addEvent(log.ledger, event);
+    await log.feed.reset();
+    expect(log.times().slice(0, listed.length)).toEqual(listed);
+  });
+
+  test("a rewound log ends at its moment, and keeps its rows until the next moment has loaded", async () => {
+    const log = await openLog(teases(5));
+    await log.feed.search({ untilMs: 3 });
+    log.store(social(9));
+    await log.settle();
+    expect([log.times(), log.state.newCount]).toEqual([[3, 2, 1], 0]);
+    const moving = log.feed.search({ untilMs: 2 });
+    expect(log.times()).toEqual([3, 2, 1]);
+    await moving;
+    expect(log.times()).toEqual([2, 1]);
   });
 
   test("merges the trace into the history by time, and removes what is forgotten", async () => {
@@ -311,7 +344,7 @@ describe("the rows", () => {
     await log.settle();
     const rows = groupItems(log.state.items, [], isResident);
     expect(rows).toMatchObject([{ outcome: "rejected" }, { items: { length: 9 } }]);
-    expect(groupItems(log.state.items, [], isResident, rows[1]?.key)).toHaveLength(11);
+    expect(unfoldGroup(rows, log.state.items[3]?.key)).toHaveLength(11);
   });
 
   test("whoever has witnessed it, each arrival and departure is one row that lists its events", async () => {
@@ -345,8 +378,10 @@ describe("the rows", () => {
           ...visits.map((_, index) => `guest-${index} says hey there`),
           ...visits.map((_, index) => `guest-${index} says chau`),
         ]);
-        const listed = groups.flatMap(({ key }) =>
-          groupItems(log.state.items, [], isResident, key).filter((row) => "outcome" in row),
+        const listed = groups.flatMap(({ lead }) =>
+          unfoldGroup(groupItems(log.state.items, [], isResident), lead.key).filter(
+            (row) => "outcome" in row,
+          ),
         );
         expect(listed.map(({ key }) => key).sort()).toEqual(events.map(({ id }) => id).sort());
       }),
@@ -434,8 +469,8 @@ describe("the rows", () => {
     expect(log.state.items).toMatchObject([{ outcome: "rejected" }, { atMs: 1 }]);
     await log.feed.search({ categories: ["ping"] });
     expect(log.state.items).toMatchObject([{ outcome: "rejected" }, { atMs: 3 }, { atMs: 2 }]);
-    await log.feed.search({ terms: parseSearch("heartbeat", wording) });
-    expect(log.state.items).toMatchObject([{ atMs: 2 }]);
+    await log.search(String(describeItem(log.state.items[2]!, wording)));
+    expect(log.times()).toEqual([2]);
   });
 
   test.each([
@@ -456,7 +491,9 @@ describe("a search", () => {
     ["lumi", [1]],
     ["Lumi teases bob", [1]],
     ["eve saw bob go offline", [2]],
-    ["zine from pim", [2, 1]],
+    ["zine", []],
+    ["ann", []],
+    ["shutters", []],
     ["pim", []],
     ["random", []],
   ])("for %j finds the same in the ledger and in the trace", async (text, times) => {
@@ -465,6 +502,88 @@ describe("a search", () => {
     events.forEach(live.store);
     await live.feed.tick();
     expect([past.times(), live.times()]).toEqual([times, times]);
+  });
+
+  test.each(["en", "es"] as const)(
+    "in %s lists exactly the rows that show its words",
+    async (language) => {
+      const local = {
+        ...wording,
+        texts: { en: texts, es: spanish }[language],
+        catalogue: await loadCatalogue(language),
+      };
+      const name = fc.constantFrom("ann", "bram", "pim", "eve");
+      const item = fc
+        .record({
+          actor: name,
+          target: name,
+          atMs: fc.integer({ min: 1, max: 200_000 }),
+          isHearsay: fc.boolean(),
+          facts: fc.constantFrom(
+            { kind: "hey-there", type: "arrival", target: undefined },
+            { kind: "chau", type: "goodbye", target: undefined },
+            { type: "online", observer: "bram", target: undefined },
+            { type: "postcard-hop" },
+            { type: "tease", reason: "comeback" },
+            { type: "tease", reason: "random", foldedReason: "xyzzy" },
+          ),
+        })
+        .map(({ facts, ...fields }) => ({ ...fields, ...facts }));
+      const textOf = (row: Row) => Object.values(describeRow(row, local)).join(" ");
+      const hidden = ["xyzzy", "zine", ...Object.values(local.texts.remarks)].join(" ").split(" ");
+      fc.assert(
+        fc.property(
+          fc.array(item, { minLength: 1, size: "medium" }),
+          fc.array(fc.nat(), { minLength: 1, maxLength: 2 }),
+          (drawn, picks) => {
+            const items = drawn
+              .map((fields, index) =>
+                toRecalledItem({
+                  ...sampleEvent(index, "", 0),
+                  ...fields,
+                  arrival: zine,
+                } as LoggedEvent),
+              )
+              .sort((a, b) => b.atMs - a.atMs);
+            const rows = groupItems(items, [], isResident);
+            const vocabulary = [
+              ...new Set([
+                ...hidden,
+                ...parseSearch([...rows, ...items].map(textOf).join(" ")).split(" "),
+              ]),
+            ];
+            const words = picks.map((pick) => vocabulary[pick % vocabulary.length]).join(" ");
+            const shows = (row: Row) => hasWords(textOf(row), words);
+            const found = searchRows(rows, createRowTest(words, local));
+            const reachable = found.flatMap<Row>((row) =>
+              "items" in row ? [row, ...row.items] : [row],
+            );
+            expect(found.filter((row) => !shows(row))).toEqual([]);
+            expect(
+              [...rows, ...items].filter((row) => shows(row) && !reachable.includes(row)),
+            ).toEqual([]);
+            expect(new Set(reachable).size).toBe(reachable.length);
+            expect(searchRows(rows, createRowTest("xyzzy", local))).toEqual([]);
+          },
+        ),
+        { seed: 127, numRuns: 150 },
+      );
+    },
+  );
+
+  test("finds a row of several residents by its own words, and by its time", async () => {
+    const heyThere = (From: string) =>
+      newSyncEvent("hey-there", nsOfMs(1), { From, PublicKey: "k" });
+    const log = await openLog([heyThere("bram"), heyThere("pim")]);
+    const rows = groupItems(log.state.items, [], isResident);
+    const find = (words: string) =>
+      searchRows(rows, createRowTest(words, wording)).map((row) =>
+        String(describeRow(row, wording).sentence),
+      );
+    expect(find("residents")).toEqual(["2 residents say hey there"]);
+    expect(find(wording.catalogue.dates.time(1))).toEqual(["2 residents say hey there"]);
+    expect(find("pim")).toEqual(["pim says hey there"]);
+    expect(find("chair")).toEqual([]);
   });
 
   test("finds jokes, and the reasons of drops", async () => {

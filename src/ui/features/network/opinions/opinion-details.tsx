@@ -1,7 +1,7 @@
 /** Explains one cell of the grid. The arithmetic is shown only on request. */
 
 import { Show } from "solid-js";
-import type { CloutOpinion } from "../../../../app/view/view.ts";
+import type { CloutOpinion, OpinionExplanation } from "../../../../app/view/view.ts";
 import { formatPoints } from "../../../../locales/formats.ts";
 import type { Phrase } from "../../../../locales/phrase.ts";
 import { Fold } from "../../../components/controls.tsx";
@@ -12,12 +12,13 @@ import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { QueryError } from "../base/panel.tsx";
-import type { PanelProps } from "../base/source.ts";
+import { isKnown, type PanelProps } from "../base/source.ts";
+import { useMomentTexts } from "../rewind/moment-texts.ts";
 import type { OpinionPair } from "./grid-model.ts";
 import { OpinionSum } from "./opinion-sum.tsx";
 import { pollIntervalMs } from "./opinions-panel.tsx";
 
-interface OpinionDetailsProps extends Pick<PanelProps, "source"> {
+interface OpinionDetailsProps extends Pick<PanelProps, "source" | "past"> {
   /** Not reactive. */
   readonly pair: OpinionPair;
   readonly onOpenEvent: (id: string) => void;
@@ -25,18 +26,28 @@ interface OpinionDetailsProps extends Pick<PanelProps, "source"> {
 
 export const OpinionDetails = (props: OpinionDetailsProps) => {
   const texts = useNetworkTexts("opinions");
+  const { noEvents } = useNetworkTexts("rewind");
+  const { moment, memory } = useMomentTexts();
   const { because } = useTexts("clout");
   const { shownName, kindOf } = useDisplay().names;
   const { giver, subject } = props.pair;
   const { me } = props.source.view;
   const cell = createQueryWith(props.source, "compareOpinions", () => [[giver], [subject]], {
     pollIntervalMs,
+    refetchOn: () => props.past,
   });
   const query = createQueryWith(props.source, "explainOpinion", () => [giver, subject], {
     // This query searches the ledger, so it is repeated only when the cell visibly changes.
-    refetchOn: () => cell.value()?.rows.map(({ basis, points }) => [basis, points[0]?.toFixed(1)]),
+    refetchOn: () => [
+      props.past,
+      cell.value()?.rows.map(({ basis, points }) => [basis, points[0]?.toFixed(1)]),
+    ],
   });
   const points = () => query.value()?.points;
+  const explainAbsence = (basis: OpinionExplanation["basis"]): Phrase =>
+    props.past && basis !== "unknown"
+      ? noEvents(shownName(me.name), shownName(subject))
+      : texts.bases[basis === "reported" ? "truncated" : basis](shownName(giver));
   const describeContrast = (other: CloutOpinion): Phrase =>
     texts.contrast(
       shownName(other.name),
@@ -54,7 +65,14 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
   return (
     <>
       <QueryError error={cell.error() ?? query.error()} />
-      <Show when={cell.value() && query.value()}>
+      <Show when={props.past}>
+        {(past) => (
+          <p class="soft">
+            <strong>{moment(past().atMs)}.</strong> <Prose text={memory(past(), me.name)} />
+          </p>
+        )}
+      </Show>
+      <Show when={isKnown(props.past) && cell.value() && query.value()}>
         {(opinion) => (
           <div class="opinion-details">
             <p class="opinion-figure">
@@ -68,11 +86,7 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
               when={points() !== undefined}
               fallback={
                 <p class="opinion-sentence">
-                  <Prose
-                    text={texts.bases[
-                      opinion().basis === "reported" ? "truncated" : opinion().basis
-                    ](shownName(giver))}
-                  />
+                  <Prose text={explainAbsence(opinion().basis)} />
                 </p>
               }
             >

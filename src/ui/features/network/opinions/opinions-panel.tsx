@@ -2,7 +2,7 @@
 
 import { createMemo, createSignal, onCleanup, Show } from "solid-js";
 import { tenthsOf } from "../../../../app/base/rounding.ts";
-import type { ShownText } from "../../../../locales/phrase.ts";
+import { phrase, plain, type ShownText } from "../../../../locales/phrase.ts";
 import { Prose } from "../../../components/nara-name.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
@@ -10,7 +10,8 @@ import { buildLadder } from "../../../naras/clout-ladder.ts";
 import { listPeople } from "../../../naras/people.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
-import type { PanelProps } from "../base/source.ts";
+import { isKnown, type PanelProps } from "../base/source.ts";
+import { useMomentTexts } from "../rewind/moment-texts.ts";
 import {
   countFittingColumns,
   findDisagreement,
@@ -30,6 +31,8 @@ const maxLeaders = 3;
 export const OpinionsPanel = (props: PanelProps) => {
   const texts = useNetworkTexts("opinions");
   const { shownName, isPerson, kindOf } = useDisplay().names;
+  const pastTexts = useNetworkTexts("rewind");
+  const { moment, memory } = useMomentTexts();
   const { view } = props.source;
   const [page, setPage] = createSignal(0);
   const [columns, setColumns] = createSignal(0);
@@ -74,7 +77,7 @@ export const OpinionsPanel = (props: PanelProps) => {
     props.source,
     "compareOpinions",
     () => [[...axes().givers], [...axes().subjects]],
-    { pollIntervalMs, key: "name" },
+    { pollIntervalMs, key: "name", refetchOn: () => props.past },
   );
 
   const isOwnNara = (): boolean => kindOf(view.me.name) === "me";
@@ -82,7 +85,8 @@ export const OpinionsPanel = (props: PanelProps) => {
    * A grid of zeros tells the user nothing. Another page of it may have clout, so their nara's scores
    * count too. In the lab, the zeros are the starting point of an experiment, and stay.
    */
-  const hasNoClout = createMemo((): boolean => {
+  const hidesGrid = createMemo((): boolean => {
+    if (props.past) return !isKnown(props.past);
     if (!isOwnNara()) return false;
     const [shown, own] = [table.value(), scores.value()];
     return (
@@ -94,9 +98,11 @@ export const OpinionsPanel = (props: PanelProps) => {
   });
 
   const sentence = (): ShownText => {
-    const shown = table.value();
+    const [shown, past] = [table.value(), props.past];
+    if (past)
+      return phrase`${plain(moment(past.atMs))}. ${isKnown(past) ? plain(pastTexts.opinions) : memory(past, view.me.name)}`;
     if (view.neighbours.length === 0) return texts.alone;
-    if (hasNoClout()) return texts.noClout;
+    if (hidesGrid()) return texts.noClout;
     // Without the scores, a grid is empty because this nara is offline or catching up.
     if (isOwnNara() && !scores.value() && !(shown && hasNonZeroCell(shown)))
       return texts.notCounted;
@@ -117,7 +123,7 @@ export const OpinionsPanel = (props: PanelProps) => {
       title={texts.title}
       class="opinions"
       controls={
-        <Show when={axes().pages > 1 && !hasNoClout()}>
+        <Show when={axes().pages > 1 && !hidesGrid()}>
           <Pager page={axes().page} pages={axes().pages} onChange={setPage} />
         </Show>
       }
@@ -131,7 +137,7 @@ export const OpinionsPanel = (props: PanelProps) => {
         class="opinion-grid"
         style={{ "--heading": `${gridWidths.heading}em`, "--column": `${gridWidths.column}em` }}
       >
-        <Show when={!hasNoClout() && table.value()}>
+        <Show when={!hidesGrid() && table.value()}>
           {(shown) => (
             <OpinionGrid
               table={shown()}
