@@ -22,8 +22,7 @@ export const neighbours = {
   /** Both numbers include the user. */
   people: (all: number, awake: number) =>
     all === 1 ? "1 person (you)" : `${all} people, ${awake === 1 ? "only you" : awake} awake`,
-  faded:
-    "You were away for a while, and neighbours who haven't visited for a week have faded from memory. They reappear when they come back.",
+  faded: "Neighbours who've been away for a week have faded from memory, until they come back.",
   clout: "Clout",
   choose: "Choose a neighbour to wave, tease or play.",
   search: "Search by name",

@@ -14,7 +14,7 @@ export const neighbours: typeof english.neighbours = {
   found: (count) => (count === 1 ? "1 resultado" : `${count} resultados`),
   none: "Todavía no hay nadie. Los vecinos aparecen aquí cuando saludan.",
   faded:
-    "Estuviste un tiempo fuera, y los vecinos que llevan una semana sin venir se han desvanecido de la memoria. Reaparecen cuando vuelven.",
+    "Los vecinos que llevan una semana sin venir se han desvanecido de la memoria, hasta que vuelvan.",
   cutOff: "Sin conexión no puedes ver quién anda por aquí.",
   kinds: {
     awake: { title: "Personas", help: "Están de visita, como tú." },
