@@ -27,7 +27,7 @@ test("the strip rewinds the log and the opinions, and Back returns to the reader
     const { x, y, width } = await boxOf(slider);
     await page.mouse.move(x + width - 2, y + 10);
     await page.mouse.down();
-    await page.mouse.move(x + width / 2, y + 10, { steps: 10 });
+    await page.mouse.move(x + width / 3, y + 10, { steps: 10 });
     await expect(heading).not.toHaveText("Today");
     await page.mouse.up();
     await expect(page).toHaveURL(/at=\d+/);
@@ -38,8 +38,8 @@ test("the strip rewinds the log and the opinions, and Back returns to the reader
   await test.step("Back restores the moment, the search, the filter and the position", async () => {
     await page.getByRole("button", { name: "small talk", exact: true }).click();
     await page.getByLabel("Search events").fill("citizen");
-    await expect(page.getByRole("status").getByText(/\d+\+? found/)).toBeAttached();
-    await log.evaluate((element) => element.scrollTo(0, 600 * 42));
+    await expect(page.locator(".log-summary")).toHaveText(/^([6-9]|1\s\d)\d\d\+? found/);
+    await log.evaluate((element) => element.scrollTo(0, 550 * 42));
     await expect(log.locator(".log-current p")).toBeVisible();
     await expect(log.locator("[aria-posinset='1']")).toHaveCount(0);
     const position = await log.getByRole("listitem").nth(4).getAttribute("aria-posinset");

@@ -36,6 +36,7 @@ const listCutTexts = (grid: Locator): Promise<readonly string[]> =>
     const frame = table.parentElement!.getBoundingClientRect();
     return [...table.querySelectorAll("td button, th bdi, th small")]
       .filter((element) => {
+        if (element.textContent === "") return false;
         // A word that is wider than its column ends in an ellipsis, and is whole in its row.
         if (element.matches("thead bdi") && element.scrollWidth > element.clientWidth) return false;
         const range = document.createRange();

@@ -135,7 +135,11 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
     on([() => props.target, isVisible], ([target]) => {
       if (target === undefined || target === reached || !isVisible()) return;
       reached = target;
-      scrollTo(target);
+      // The virtualiser corrects the position when it first measures a row that is partly above it.
+      scrollTo({ ...target, offsetPx: 0 });
+      requestAnimationFrame(() =>
+        requestAnimationFrame(() => target === props.target && scrollTo(target)),
+      );
     }),
   );
   // Rows that come or go above must not move the one that is being read.
