@@ -12,7 +12,7 @@
  */
 import pLimit from "p-limit";
 import { isTrustedTier } from "../../base/tiers.ts";
-import { namesIn, type SyncEvent } from "../../events/sync-event.ts";
+import { isSigned, namesIn, type SyncEvent } from "../../events/sync-event.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
@@ -119,7 +119,11 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
     const result = await nara.ingestion.ingest(events, { path: "sync", from: peer });
     deps.onIngested(result, peer);
     const dropped = events.filter(({ id }) => isWanted(id));
-    const authors = result.disputed.map(({ emitter }) => emitter);
+    // What counts is the key at the time of verification, because one may have arrived since.
+    const keyless = result.dropped.has("unknown_sender")
+      ? dropped.filter((event) => isSigned(event) && usedKeys.get(event.emitter) === undefined)
+      : [];
+    const authors = [...result.disputed, ...keyless].map(({ emitter }) => emitter);
     for (const name of new Set([...authors, ...findMissingKeys(nara, dropped)])) {
       skipped ??= { cursor: pageStart, keys: new Map() };
       // One request fetches a limited number of keys, so the next poll may have to ask for the rest.
