@@ -79,49 +79,57 @@ export const Clout = () => {
       <p class="story-line" role="status">
         {status()}
       </p>
-      <Show when={shown() && client.view.clout?.trend && client.view.clout}>
-        {(clout) => (
-          <div class="clout-history">
-            <p>
-              <strong>{formatPoints(clout().points)}</strong> {change()}
-            </p>
-            <WithCloutChart>
-              {(views) => (
-                <views.CloutChart
-                  texts={views.texts}
-                  name={client.view.me.name}
-                  points={clout().points}
-                  scores={shown() ?? []}
-                />
-              )}
-            </WithCloutChart>
-          </div>
-        )}
-      </Show>
-      <Show when={shown() && needsClout()}>
-        <div class="clout-opinions">
-          <CloutSuggestion />
+      <div class="clout-parts">
+        <div>
+          <Show when={shown() && client.view.clout?.trend && client.view.clout}>
+            {(clout) => (
+              <div class="clout-history">
+                <p>
+                  <strong>{formatPoints(clout().points)}</strong> {change()}
+                </p>
+                <WithCloutChart>
+                  {(views) => (
+                    <views.CloutChart
+                      texts={views.texts}
+                      name={client.view.me.name}
+                      points={clout().points}
+                      scores={shown() ?? []}
+                    />
+                  )}
+                </WithCloutChart>
+              </div>
+            )}
+          </Show>
+          <Show when={shown() && needsClout()}>
+            <div class="clout-opinions">
+              <CloutSuggestion />
+            </div>
+          </Show>
+          <p class="help">
+            {client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}{" "}
+            <NetworkLink select={{ tab: "opinions" }}>{texts.seeOpinions}</NetworkLink>
+          </p>
         </div>
-      </Show>
-      <p class="help">
-        {client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}{" "}
-        <NetworkLink select={{ tab: "opinions" }}>{texts.seeOpinions}</NetworkLink>
-      </p>
-      <Show when={hasClout()}>
-        <Ladder steps={ladder.people} initialCount={initialCounts.people} moves={moves()} />
-        <Show when={[...moves().values()].some(Boolean)}>
-          <WithCloutChart>{({ texts }) => <p class="help">{texts.movesHelp}</p>}</WithCloutChart>
-        </Show>
-        <For each={["passersBy", "programs"] as const}>
-          {(part) => (
-            <Show when={hasNonZeroScore(ladder[part])}>
-              <h3>{texts[part].title}</h3>
-              <p class="help">{texts[part].help}</p>
-              <Ladder steps={ladder[part]} initialCount={initialCounts[part]} />
+        <Show when={hasClout()}>
+          <div>
+            <Ladder steps={ladder.people} initialCount={initialCounts.people} moves={moves()} />
+            <Show when={[...moves().values()].some(Boolean)}>
+              <WithCloutChart>
+                {({ texts }) => <p class="help">{texts.movesHelp}</p>}
+              </WithCloutChart>
             </Show>
-          )}
-        </For>
-      </Show>
+            <For each={["passersBy", "programs"] as const}>
+              {(part) => (
+                <Show when={hasNonZeroScore(ladder[part])}>
+                  <h3>{texts[part].title}</h3>
+                  <p class="help">{texts[part].help}</p>
+                  <Ladder steps={ladder[part]} initialCount={initialCounts[part]} />
+                </Show>
+              )}
+            </For>
+          </div>
+        </Show>
+      </div>
     </Dialog>
   );
 };
