@@ -4,7 +4,6 @@ import { createMemo, createSignal, For, type ParentProps, Show } from "solid-js"
 import { Dynamic } from "solid-js/web";
 import { type Activity, namesOf } from "../../../../app/activity/activity.ts";
 import type { Journey } from "../../../../app/activity/journeys.ts";
-import { isWholeDay } from "../../../../app/gate/days.ts";
 import type { EventView } from "../../../../app/view/view.ts";
 import { joined, plain, type ShownText } from "../../../../locales/phrase.ts";
 import { hasQuips } from "../../../../nara/events/quips.ts";
@@ -24,6 +23,7 @@ import {
   describeRoute,
   describeRow,
   describeSignature,
+  describeTime,
   explainDrop,
   type LogWording,
   remarkOn,
@@ -63,7 +63,7 @@ export const GroupRow = (props: GroupProps) => {
         onClick={() => props.onToggle()}
       >
         <LogLine
-          time={<RowTime atMs={props.group.atMs} />}
+          time={<RowTime atMs={props.group.atMs} wording={props.wording} />}
           category={categoryOf(props.group.lead.event)}
           picture={<Face name={faceOfGroup(props.group)} size={28} />}
           note={
@@ -106,7 +106,7 @@ export const ItemRow = (
         onClick={() => props.onToggle()}
       >
         <LogLine
-          time={<RowTime atMs={props.item.atMs} />}
+          time={<RowTime atMs={props.item.atMs} wording={props.wording} />}
           category={props.item.event && categoryOf(props.item.event)}
           picture={
             <Face name={props.item.event ? faceOf(props.item.event) : senderOf(props)} size={28} />
@@ -250,16 +250,9 @@ const Fact = (props: { readonly name: string; readonly values: readonly ShownTex
   </>
 );
 
-/** Shows the time of day. The day is in the heading above. */
-const RowTime = (props: { readonly atMs: number }) => {
-  const { dates } = useDisplay().catalogue;
-  const { sometime } = useNetworkTexts("log");
-  return (
-    <Time atMs={props.atMs}>
-      {isWholeDay(props.atMs) ? sometime : dates.timeWithSeconds(props.atMs)}
-    </Time>
-  );
-};
+const RowTime = (props: { readonly atMs: number; readonly wording: LogWording }) => (
+  <Time atMs={props.atMs}>{describeTime(props.atMs, props.wording)}</Time>
+);
 
 const senderOf = ({ item, wording }: ItemProps): string | undefined =>
   item.outcome === "sent" ? wording.me.name : narasOf(item)[0];

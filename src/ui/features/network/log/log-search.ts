@@ -1,9 +1,10 @@
 /**
  * Filters and searches the log.
  *
- * A search lists a row exactly if the row shows all of its words: in its sentence, its quote, its note
- * or, for a word such as "21:28", its time. A group that does not show them gives way to the rows of
- * its events that do. Nothing that takes a tap counts, and neither does a name that is not shown.
+ * A search lists a row exactly if the row shows all of its words: in its time, its sentence, its quote
+ * or its note. A group that does not show them gives way to the rows of its events that do. Nothing
+ * that takes a tap counts, and neither does a name that is not shown. The digits of a time count only
+ * for a search such as "21:28", so that "7 residents" does not find every 7 o'clock.
  */
 
 import { isWholeDay } from "../../../../app/gate/days.ts";
@@ -12,7 +13,7 @@ import { hasWords } from "../../../../nara/codec/written-text.ts";
 import { eventCategories } from "../../../../worker/protocol.ts";
 import type { Group } from "./log-groups.ts";
 import { type LogItem, messagesKind } from "./log-items.ts";
-import { describeRow, type LogWording } from "./log-wording.ts";
+import { describeRow, describeTime, type LogWording } from "./log-wording.ts";
 
 export type Row = LogItem | Group;
 
@@ -25,8 +26,8 @@ export function createRowTest(words: string, wording: LogWording): (row: Row) =>
   const results = new WeakMap<Row, boolean>();
   const shownText = (row: Row): string => {
     const { sentence, quote = "", note } = describeRow(row, wording);
-    const showsTime = hasTime && !isWholeDay(row.atMs);
-    return `${showsTime ? wording.catalogue.dates.timeWithSeconds(row.atMs) : ""} ${sentence} ${quote} ${note}`;
+    const time = hasTime || isWholeDay(row.atMs) ? describeTime(row.atMs, wording) : "";
+    return `${time} ${sentence} ${quote} ${note}`;
   };
   return (row) => {
     const result = results.get(row) ?? hasWords(shownText(row), words);

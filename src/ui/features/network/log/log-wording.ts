@@ -2,6 +2,7 @@
 
 import { isOneOf, namesOf } from "../../../../app/activity/activity.ts";
 import type { Journey } from "../../../../app/activity/journeys.ts";
+import { isWholeDay } from "../../../../app/gate/days.ts";
 import type { EventView, Personality } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { describeEvent, jokeOf } from "../../../../locales/event-wording.ts";
@@ -23,7 +24,7 @@ export interface LogWording {
   readonly me: { readonly name: string; readonly personality: Personality };
 }
 
-/** Returns all words of a folded row. The log draws and searches the same. */
+/** Returns the words of a folded row after its time. The log draws and searches the same. */
 export const describeRow = (
   row: LogItem | Group,
   wording: LogWording,
@@ -35,6 +36,10 @@ export const describeRow = (
         quote: quoteItem(row, wording),
         note: describeOutcome(row, wording),
       };
+
+/** Returns a row's time of day. The day is in the heading above. */
+export const describeTime = (atMs: number, { texts, catalogue }: LogWording): string =>
+  isWholeDay(atMs) ? texts.sometime : catalogue.dates.timeWithSeconds(atMs);
 
 /** Returns the sentence of an item's row. */
 export function describeItem(item: LogItem, wording: LogWording): Phrase {

@@ -586,6 +586,16 @@ describe("a search", () => {
     expect(find("chair")).toEqual([]);
   });
 
+  test("finds a row that is known only by its day by the word in place of its time", () => {
+    const dayStartMs = new Date(2027, 0, 5).getTime();
+    const rows = [dayStartMs + 1000, dayStartMs].map((atMs, index) =>
+      toRecalledItem({ ...sampleEvent(index, "", 0), atMs, arrival: zine } as LoggedEvent),
+    );
+    const find = (words: string) => searchRows(rows, createRowTest(words, wording));
+    expect(find(texts.sometime)).toEqual([rows[1]]);
+    expect(find(wording.catalogue.dates.time(dayStartMs))).toEqual([rows[0]]);
+  });
+
   test("finds jokes, and the reasons of drops", async () => {
     const log = await openLog(events);
     await log.search(
