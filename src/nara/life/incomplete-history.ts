@@ -63,10 +63,7 @@ export function incompleteUntilMs(events: readonly SyncEvent[]): number {
 }
 
 /** Reduces the reports before `untilMs` to those with totals: checkpoints and restart numbers. */
-export const withoutIncompleteHistory = (
-  reports: readonly LifeReport[],
-  untilMs: number,
-): LifeReport[] =>
+const withoutIncompleteHistory = (reports: readonly LifeReport[], untilMs: number): LifeReport[] =>
   reports.flatMap((report) => {
     if (report.atMs >= untilMs || report.type === "checkpoint") return report;
     return report.type === "restart" ? { ...report, online: undefined } : [];

@@ -93,6 +93,26 @@ test("each moment of a chart equals a rebuild from the events up to it, and the 
   );
 });
 
+test("a chart has the end of each remembered day of two weeks, and a step for each tease", () => {
+  const hoursAgo = fc.uniqueArray(fc.integer({ min: 1, max: 12 * 24 }), { minLength: 1 });
+  fc.assert(
+    fc.property(hoursAgo, (hours) => {
+      const teases = hours.toSorted((a, b) => b - a).map((age) => did("tease", "bob", age / 24));
+      const events = [did("home", "bob", 15), ...teases];
+      const moments = listCloutMoments("bob", gate, createAnn(events).nara);
+      expect(moments.filter(({ deed }) => !deed).map(({ atMs }) => atMs)).toEqual([
+        ...Array.from({ length: 13 }, (_, day) => new Date(2027, 0, 8 + day).getTime() - 1),
+        nowMs,
+      ]);
+      const steps = moments.filter(({ deed }) => deed);
+      expect(steps.map(({ atMs }) => atMs)).toEqual(teases.map(({ tsNs }) => msOf(tsNs)));
+      for (const { atMs, points, deed } of steps)
+        expect(points - deed!.change).toBeCloseTo(createAnn(events, atMs - 1000).scoreOf("bob"), 9);
+    }),
+    options,
+  );
+});
+
 test("Home's line equals rebuilds at even intervals, and ends with the figure", () => {
   fc.assert(
     fc.property(anyEvents, (some) => {

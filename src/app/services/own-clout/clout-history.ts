@@ -11,7 +11,7 @@ import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { toWholeDay } from "../../gate/days.ts";
 import type { Gate } from "../../gate/gate.ts";
 import { type CloutTopic, topicOf } from "./clout-reasons.ts";
-import { replayClout, type TrendDeps, toSeconds } from "./clout-trend.ts";
+import { createReplay, type TrendDeps, toSeconds } from "./clout-trend.ts";
 
 /**
  * Something that has changed a nara's clout. All events about one postcard are one deed.
@@ -57,7 +57,7 @@ export function listCloutMoments(
   nara: HistoryDeps,
 ): readonly CloutMoment[] {
   const nowMs = msOf(nara.clock.nowNs());
-  const { pointsAt, knownFromMs } = replayClout(name, nara);
+  const { pointsAt, knownFromMs } = createReplay(name, nara);
   const admit = gate.openBatch();
   if (!admit({ name })) return [];
 

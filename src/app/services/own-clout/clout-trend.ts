@@ -37,7 +37,7 @@ export const toSeconds = (atMs: number): number => Math.floor(atMs / 1000);
  * Replays a nara's clout. It is known only from the earliest event that is remembered, because
  * nothing says how much has been forgotten. But a nara that was born that day has started from 0.
  */
-export function replayClout(name: string, { lives, projections }: TrendDeps) {
+export function createReplay(name: string, { lives, projections }: TrendDeps) {
   const termsAt = projections.clout.replayOf(name);
   const firstS = termsAt(Number.POSITIVE_INFINITY)
     .flatMap(({ timesS }) => timesS)
@@ -60,7 +60,7 @@ export function findTrend(
   lastVisit: CloutCount | undefined,
   nara: TrendDeps,
 ): CloutTrend | undefined {
-  const { termsAt, pointsAt, knownFromMs } = replayClout(nara.me.name, nara);
+  const { termsAt, pointsAt, knownFromMs } = createReplay(nara.me.name, nara);
   const endMs = now.countedAtMs;
   const fromMs = Math.max(knownFromMs, endMs - lineDays * dayMs);
   if (fromMs >= endMs) return undefined;

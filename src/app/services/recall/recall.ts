@@ -1,7 +1,7 @@
 /**
- * Lets pages inspect the ledger: its events page by page, single events, earlier opinions, and the events behind
- * each belief (a value that the nara derives from events). All of this is too large for the view,
- * and is fetched with commands.
+ * Lets pages inspect the ledger: its events page by page, single events, earlier opinions, and the
+ * events behind each belief (a value that the nara derives from events). All of this is too large for
+ * the view, and is fetched with commands.
  */
 
 import { ok } from "../../../nara/base/result.ts";
