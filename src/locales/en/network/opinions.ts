@@ -67,5 +67,5 @@ export const opinions = {
   limit: "Limit for visitors",
   total: "Total",
   traits: ({ sociability, chill, agreeableness }: Personality, halfLifeHours: number) =>
-    `Sociability (${sociability} of 100) makes events count more, and chill (${chill}) makes them count less. Agreeableness (${agreeableness}) softens some teases if it is high. A nara's soul decides which jokes it likes. An event loses half its weight every ${halfLifeHours} hours.`,
+    `Sociability (${sociability} of 100) makes events count more, and chill (${chill}) makes them count less. Agreeableness (${agreeableness}) softens some teases if it is high. A nara's soul decides which jokes it likes. An event has half its weight after ${halfLifeHours} hours.`,
 };

@@ -53,5 +53,5 @@ export const opinions: typeof english.opinions = {
   limit: "Límite para visitantes",
   total: "Total",
   traits: ({ sociability, chill, agreeableness }, halfLifeHours) =>
-    `La sociabilidad (${sociability} de 100) da más peso a los eventos, y la calma (${chill}) se lo quita. La amabilidad (${agreeableness}), si es alta, suaviza algunas bromas. El alma de cada nara decide cuáles le hacen gracia. Un evento pierde la mitad de su peso cada ${halfLifeHours} horas.`,
+    `La sociabilidad (${sociability} de 100) da más peso a los eventos, y la calma (${chill}) se lo quita. La amabilidad (${agreeableness}), si es alta, suaviza algunas bromas. El alma de cada nara decide cuáles le hacen gracia. Un evento pesa la mitad al cabo de ${halfLifeHours} horas.`,
 };
