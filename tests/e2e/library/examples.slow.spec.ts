@@ -2,6 +2,7 @@
  * Runs the examples, the programs of the README and the tutorials, and a page without a bundler
  * against the packed package. They share a file, so that the package is built only once.
  */
+
 import { execFile } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -27,6 +28,7 @@ import { startProgram } from "../support/program.ts";
 import { startRelayCommand, startServerOf, type TestServer } from "../support/server.ts";
 import { putInStore } from "../support/souls.ts";
 import { test } from "../support/test.ts";
+import { boxOf } from "../support/waiting-reads.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
 test.describe.configure({ mode: "default" });
@@ -310,6 +312,28 @@ test.describe("the guestbook", () => {
     await owner.reload();
     await expectEntries(owner, [/^Hello!Ana/]);
     await owner.close();
+  });
+
+  test("it refuses a blank entry, bounds a tall one, and shows its author what signing replaces", async ({
+    context,
+  }) => {
+    await using server = await startWithPlugin("guestbook entries");
+    const page = await openAt(server, context);
+    for (const [name, message] of [
+      ["Ana", " \n\u200b "],
+      [" ", "Hello!"],
+    ] as const) {
+      await page.getByLabel("Name").fill(name);
+      await page.getByLabel("Message").fill(message);
+      await page.getByRole("button", { name: "Sign" }).click();
+      await expect(page.getByRole("status")).toHaveText("Write a name and a message.");
+    }
+    await expect(page.locator("#previous")).toBeHidden();
+    await sign(page, "Ana", `Top${"\n".repeat(250)}bottom`);
+    expect((await boxOf(page.getByRole("blockquote"))).height).toBeLessThan(300);
+    await page.reload();
+    await expect(page.locator("#previous")).toBeVisible();
+    await expect(page.locator("#previous")).toContainText(/replaces your entry:Top\s+bottom/);
   });
 
   for (const [clock, skewMs] of [
