@@ -59,7 +59,10 @@ async function measureEmbeds(browser: Browser, checkout: string) {
     );
     const [, resident] = /residents +Pim \((\S+)\)/.exec(server.output()) ?? [];
     if (resident === undefined) throw new Error("The server has not named a resident.");
-    const nara = await measure(snippets.naraSnippet(resident, link.url), "#visit:not(:empty)");
+    const nara = await measure(
+      snippets.naraSnippet({ name: resident }, link.url),
+      "#visit:not(:empty)",
+    );
     return { nara, village };
   } finally {
     website.stop();

@@ -107,7 +107,7 @@ for (const engineName of engineNames) {
       website,
       open,
     }) => {
-      website.html = belowTheFold(naraSnippet(server.resident, server.url));
+      website.html = belowTheFold(naraSnippet({ name: server.resident }, server.url));
       const tab = await open(website.url);
       await scrollToEmbed(tab);
       await expectText(tab.embed, "h1", "Pim");

@@ -174,6 +174,8 @@ export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattines
   readonly isOnline: boolean;
   /** Null if unknown. */
   readonly lastAction: LastAction | null;
+  /** The median opinion of its village's residents, rounded to a tenth. Absent if none of them knows the nara. */
+  readonly clout?: number | undefined;
   /** The number of the nara's village. Absent for the first village. */
   readonly village?: number | undefined;
 }

@@ -104,6 +104,7 @@ export const profile = {
   searchFailed: "Couldn't look up this nara. Try again later.",
   /** For a nara that is unknown, deleted or blocked by the operator. */
   notHere: "This nara isn't here.",
+  nameHasPassed: "Another nara has its name now.",
   notMet: "You haven't met yet.",
   asleep: "Asleep right now.",
 };

@@ -79,6 +79,7 @@ export const profile: typeof english.profile = {
   livesElsewhere: "Vive en otra aldea.",
   searchFailed: "No se pudo buscar a este nara. Inténtalo más tarde.",
   notHere: "Este nara no está aquí.",
+  nameHasPassed: "Ahora otro nara lleva su nombre.",
   notMet: "Todavía no se conocen.",
   asleep: "Ahora está durmiendo.",
 };

@@ -101,7 +101,7 @@ test("an embedded nara is shown as offline after a server restart", async () => 
   expect(carol?.isOnline).toBe(true);
   await known.write();
   await network.clock.advance(1);
-  const asleep = { ...carol, buzz: 0, isOnline: false, lastAction: null };
+  const asleep = { ...carol, buzz: 0, isOnline: false, lastAction: null, clout: undefined };
   expect(await (await knownTo([], store)).find("carol")).toEqual(asleep);
 });
 
@@ -323,3 +323,18 @@ test.each(["live", "stored"])(
       }
   },
 );
+
+test("a lookup has the median of the residents' opinions, and none of a nara that they do not know", async () => {
+  const network = createNetwork();
+  const residents = ["alice", "bob", "erin"].map((name) => network.join(name));
+  const store = newStore();
+  const known = await knownTo(residents, store);
+  network.join("carol");
+  await network.clock.advance(600_000);
+  for (const [index, points] of [9, -1, 4.26].entries())
+    vi.spyOn(residents[index]!.runtime.projections.clout, "scoreOf").mockReturnValue(points);
+  expect((await known.find("carol"))?.clout).toBe(4.3);
+  await known.write();
+  const stored = await (await knownTo([], store)).find("carol");
+  expect([stored?.name, stored?.clout]).toEqual(["carol", undefined]);
+});

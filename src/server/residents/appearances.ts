@@ -8,7 +8,7 @@
 import { createGate } from "../../app/gate/gate.ts";
 import type { Ties } from "../../app/gate/standing.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
-import { msOf } from "../../nara/base/nanoseconds.ts";
+import { msOf, secondsOf } from "../../nara/base/nanoseconds.ts";
 import type {
   BootstrapPeer,
   Clock,
@@ -21,6 +21,7 @@ import { founderOf } from "../../nara/identity/appearance.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
+import { matchesKey } from "../../shared/embed-paths.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { dayOf } from "../store/capacity.ts";
@@ -59,7 +60,7 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
     const response = await bus.request(subjectOf(village), utf8(name), lookUpTimeoutMs);
     // The response needs no validation, because only trusted servers of the cluster are on the bus.
     const live: KnownNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
-    const known = await completeFromRow(rows, name, live?.presence ? live : undefined);
+    const known = await completeFromRow(rows, name, live ?? undefined);
     if (known === undefined || blocklist.hasNara(known.key)) return undefined;
     // The residents forget an erased nara only a little later.
     if (deps.erasures?.has(name, known.key)) return undefined;
@@ -80,10 +81,12 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
     /**
      * Looks up a nara like `lookUp`, for other websites. Stores its appearance with a longer term,
      * because a website may embed the nara for years.
+     *
+     * @param shortKey if given, a nara with another key counts as unknown
      */
-    async find(name: string): Promise<EmbeddedNara | undefined> {
+    async find(name: string, shortKey?: string): Promise<EmbeddedNara | undefined> {
       const found = await lookUp(name);
-      if (found === undefined) return undefined;
+      if (found === undefined || !matchesKey(found.key, shortKey)) return undefined;
       const { key, appearance, nara } = found;
       if (appearance.aura.primary)
         void rows.storeSighting(name, { key, appearance, reason: "embedded" });
@@ -133,9 +136,13 @@ function serveVillage(
     if (await rows.storeSighting(name, { ...sighting, reason: "met" })) written.set(name, version);
   };
 
-  const subscription = bus.subscribe(subjectOf(village), async (name) =>
-    encodeJson(known.describe(fromUtf8(name)) ?? null),
-  );
+  const subscription = bus.subscribe(subjectOf(village), async (request) => {
+    const name = fromUtf8(request);
+    const nara = known.describe(name);
+    if (nara?.presence === undefined) return encodeJson(null);
+    const clout = known.cloutOf(name, secondsOf(clock.nowNs()));
+    return encodeJson({ ...nara, presence: { ...nara.presence, clout } });
+  });
 
   return {
     add: known.add,

@@ -1,10 +1,12 @@
 /** Merges what the residents of one village know about each nara. */
 
 import { findCharacter } from "../../app/base/characters.ts";
+import { tenthsOf } from "../../app/base/rounding.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import type { BootstrapPeer } from "../../nara/base/ports.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { median } from "../../shared/median.ts";
 import type { StoredAppearance } from "../store/name-row.ts";
 import { followLastActions, type LastActionOf } from "./last-actions.ts";
 
@@ -22,7 +24,7 @@ export interface KnownNara {
   /** Undefined until a Status has arrived. */
   readonly nickname?: string | undefined;
   /** Undefined while no resident knows whether the nara is online. */
-  readonly presence?: Pick<EmbeddedNara, "buzz" | "isOnline" | "lastAction"> | undefined;
+  readonly presence?: Pick<EmbeddedNara, "buzz" | "isOnline" | "lastAction" | "clout"> | undefined;
 }
 
 /** @param roster the village's residents, in the order that determines their characters */
@@ -44,6 +46,14 @@ export function createResidentKnowledge(roster: readonly BootstrapPeer[]) {
       void residents.set(resident, followLastActions(resident.runtime.ledger, roster)),
     names: (): ReadonlySet<string> =>
       new Set([...residents.keys()].flatMap((one) => one.neighbours().map(({ name }) => name))),
+    /** Returns the median opinion of those residents that know the nara. */
+    cloutOf(name: string, nowS: number): number | undefined {
+      const opinions = [...residents.keys()]
+        .filter((resident) => resident.name === name || resident.neighbour(name) !== undefined)
+        .map(({ runtime }) => runtime.projections.clout.scoreOf(name, nowS));
+      const points = median(opinions);
+      return points && tenthsOf(points) / 10;
+    },
     /** Describes a nara by its most recent record, whose gaps the others with its key fill. */
     describe(name: string): KnownNara | undefined {
       const all = recordsOf(name);

@@ -1,10 +1,13 @@
 /**
- * Renders and serves cards: pictures of naras for READMEs, forums and link previews.
+ * Renders and serves cards and badges: pictures of naras for READMEs, forums and link previews.
  *
  * | request | response |
  * |---|---|
  * | `GET /card/NAME.png` | 200 and the picture; 404 and a placeholder if the server does not know what the nara looks like |
  * | `GET /card/NAME.svg` | the same picture as vector graphics, at a twentieth of the size |
+ * | `GET /badge/NAME.svg` | 200 and the badge (badge.ts), or an egg: GitHub's image proxy shows no 404 |
+ *
+ * With `?key=`, a nara that has another key counts as unknown.
  *
  * If the render queue is full or the client is rate limited, the response is the stale cached
  * picture, or 429 if there is none.
@@ -12,6 +15,7 @@
  * On a platform for which `@napi-rs/canvas` has no binary, a request for a PNG is redirected to the
  * default picture.
  */
+
 import { createRequire } from "node:module";
 import { homedir } from "node:os";
 import type { SKRSContext2D } from "@napi-rs/canvas";
@@ -35,14 +39,16 @@ import {
 } from "../../shared/creature/drawing.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { publicName } from "../../shared/display-name.ts";
+import type { EmbedSubject } from "../../shared/embed-paths.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 import { defaultAura, type Tokens, tokensFromAura } from "../../shared/tokens.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import { badgeSvg } from "./badge.ts";
 
 export interface CardsDeps extends Pick<ServerContext, "log"> {
   readonly clock: Pick<Clock, "monotonicMs">;
-  findNara(name: string): Promise<EmbeddedNara | undefined>;
+  findNara(name: string, key?: string): Promise<EmbeddedNara | undefined>;
 }
 
 interface CachedPicture {
@@ -52,7 +58,7 @@ interface CachedPicture {
   readonly drawnAtMs: number;
 }
 
-type DrawFile = (card: Card) => CachedPicture["file"];
+type DrawFile = (nara: EmbeddedNara | undefined) => CachedPicture["file"];
 
 /** How long a picture is cached. Rendering a PNG takes about 50 ms. */
 const cacheTtlMs = 60_000;
@@ -61,7 +67,7 @@ const cacheTtlMs = 60_000;
 export const defaultPicture = { path: "/install/link-preview.jpg", width: 1200, height: 630 };
 
 export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
-  /** The cache, by file name. All unknown naras share the placeholder, whose name is empty. */
+  /** The cache, by nara and format. All unknown naras share the placeholder, whose name is empty. */
   const pictures = new LRUCache<string, CachedPicture>({ max: limits.hosting.pictures });
   const renderQueue = pLimit(1);
   let loaded: Promise<DrawCard | undefined> | undefined;
@@ -74,28 +80,31 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
 
   /** Returns undefined if the format cannot be rendered. */
   const findRenderer = async (format: string): Promise<DrawFile | undefined> => {
-    if (format === "svg") return async (card) => toStaticFile(Buffer.from(cardSvg(card)));
+    if (format === "badge") return async (nara) => toStaticFile(Buffer.from(badgeSvg(nara)));
+    if (format === "svg") return async (nara) => toStaticFile(Buffer.from(cardSvg(cardOf(nara))));
     loaded ??= loadCardDrawing().catch(reportLoadError);
     const drawPng = await loaded;
-    return drawPng && (async (card) => ({ plain: await drawPng(card), gzipped: undefined }));
+    return (
+      drawPng && (async (nara) => ({ plain: await drawPng(cardOf(nara)), gzipped: undefined }))
+    );
   };
 
   const getPicture = async (
     draw: DrawFile,
     format: string,
-    name: string,
+    { name, key: shortKey }: EmbedSubject,
     clientIp: ClientIp,
   ): Promise<CachedPicture | undefined> => {
-    const found = await findNara(name);
+    const found = await findNara(name, shortKey);
     const nara = found?.aura.primary ? found : undefined;
-    const key = `${nara === undefined ? "" : name}.${format}`;
+    const key = `${nara === undefined ? "" : `${name} ${nara.publicKey}`}.${format}`;
     const cached = pictures.get(key);
     if (cached !== undefined && clock.monotonicMs() - cached.drawnAtMs < cacheTtlMs) return cached;
     const isBusy = renderQueue.pendingCount >= limits.hosting.pictures;
     if (isBusy || !clientIp.mayRequest(limits.cost.file)) return cached;
     const picture: CachedPicture = {
-      status: nara === undefined ? 404 : 200,
-      file: renderQueue(draw, nara === undefined ? placeholderCard : cardOf(nara)),
+      status: nara === undefined && format !== "badge" ? 404 : 200,
+      file: renderQueue(draw, nara),
       drawnAtMs: clock.monotonicMs(),
     };
     pictures.set(key, picture);
@@ -108,13 +117,14 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
     await next();
     header("cross-origin-resource-policy", "cross-origin");
   });
-  return routes.get("/card/:file", async (context, next) => {
+  return routes.on("GET", ["/card/:file", "/badge/:file"], async (context, next) => {
     const { req, env } = context;
-    const [, name, format = ""] = /^(.+)\.(png|svg)$/s.exec(req.param("file")) ?? [];
-    if (name === undefined) return next();
+    const [, name, type = ""] = /^(.+)\.(png|svg)$/s.exec(req.param("file") ?? "") ?? [];
+    const format = req.path.startsWith("/badge/") ? "badge" : type;
+    if (name === undefined || (format === "badge" && type !== "svg")) return next();
     const draw = await findRenderer(format);
     if (draw === undefined) return redirectToDefaultPicture();
-    const picture = await getPicture(draw, format, name, env.clientIp);
+    const picture = await getPicture(draw, format, { name, key: req.query("key") }, env.clientIp);
     if (picture === undefined) return tooManyPictures();
     const { plain, gzipped } = await picture.file;
     const encoding = accepts(context, {
@@ -127,7 +137,7 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
       status: picture.status,
       headers: {
         ...commonHeaders,
-        "content-type": format === "svg" ? "image/svg+xml" : "image/png",
+        "content-type": type === "svg" ? "image/svg+xml" : "image/png",
         ...(gzipped && { vary: "Accept-Encoding" }),
         ...(body === gzipped && { "content-encoding": "gzip" }),
         "content-length": String(body.length),
@@ -152,12 +162,15 @@ const tooManyPictures = (): Response =>
     headers: { ...commonHeaders, "content-type": "text/plain; charset=utf-8", "retry-after": "60" },
   });
 
-const cardOf = (nara: EmbeddedNara): Card => ({
-  appearance: nara,
-  isAsleep: !nara.isOnline,
-  title: publicName(nara),
-  caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : frameTexts.asleep,
-});
+const cardOf = (nara: EmbeddedNara | undefined): Card =>
+  nara === undefined
+    ? placeholderCard
+    : {
+        appearance: nara,
+        isAsleep: !nara.isOnline,
+        title: publicName(nara),
+        caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : frameTexts.asleep,
+      };
 
 const placeholderCard: Card = {
   appearance: undefined,

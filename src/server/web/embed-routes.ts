@@ -3,6 +3,7 @@
  * stream of updates, and pats. A pat is a friendly click on a nara. The nara's user later sees the
  * number of pats.
  */
+
 import { createHmac } from "node:crypto";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { Hono } from "hono";
@@ -16,6 +17,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { type Connection, closeCode, openEventStream } from "../../relay/admission/connection.ts";
 import type { WebRoutes } from "../../relay/web/web-routes.ts";
+import { type EmbedSubject, embedPathOf } from "../../shared/embed-paths.ts";
 import { limits } from "../base/limits.ts";
 import { ignoreStoreError, onStoreError } from "../store/failures.ts";
 import { decodeEntry, type Store, type Table } from "../store/store.ts";
@@ -23,7 +25,7 @@ import { tables } from "../store/tables.ts";
 
 export interface EmbedDeps {
   readonly clock: Pick<Clock, "after" | "nowNs">;
-  findNara(name: string): Promise<EmbeddedNara | undefined>;
+  findNara(name: string, key?: string): Promise<EmbeddedNara | undefined>;
 }
 
 /**
@@ -33,27 +35,32 @@ const minPollIntervalMs = 1000;
 
 /**
  * Creates the route `GET /embed/NAME/news`, which streams a nara's state as server-sent events. The
- * data of each event is an `EmbeddedNara`, or null while no resident has met the nara. Each is
- * preceded by a `time` event with the server's time in Unix milliseconds.
+ * data of each event is an `EmbeddedNara`, or null while no resident has met the nara, or
+ * if `?key=` names another one. Each is preceded by a `time` event with the server's time in Unix milliseconds.
  */
 export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
+  /** By the path of their subject. */
   const watchers = new Map<string, Set<Connection>>();
-  const eventAbout = async (name: string): Promise<string> =>
-    `data: ${JSON.stringify((await findNara(name)) ?? null)}\n\n`;
+  const eventAbout = async ({ name, key }: EmbedSubject): Promise<string> =>
+    `data: ${JSON.stringify((await findNara(name, key)) ?? null)}\n\n`;
   /** Prepends the server's time, because the client's clock may be wrong. */
   const withTime = (event: string): string =>
     `event: time\ndata: ${msOf(clock.nowNs())}\n\n${event}`;
 
   /** Sends each change to the watchers of a nara, until the last one has left. */
-  const poll = async (name: string, connections: ReadonlySet<Connection>, firstEvent: string) => {
+  const poll = async (
+    subject: EmbedSubject,
+    connections: ReadonlySet<Connection>,
+    firstEvent: string,
+  ) => {
     for (let lastEvent = firstEvent; connections.size > 0; ) {
-      const event = await eventAbout(name).catch(onStoreError(() => lastEvent));
+      const event = await eventAbout(subject).catch(onStoreError(() => lastEvent));
       if (event !== lastEvent) for (const watcher of connections) watcher.send(withTime(event));
       lastEvent = event;
       const fairIntervalMs = (1000 * watchers.size) / limits.hosting.lookUpsPerSecond;
       await sleep(clock, Math.max(minPollIntervalMs, fairIntervalMs));
     }
-    watchers.delete(name);
+    watchers.delete(embedPathOf("news", subject));
   };
 
   const routes: WebRoutes = new Hono();
@@ -61,23 +68,25 @@ export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
     const { response } = env;
     const name = req.param("name");
     if (req.method !== "GET" || !isValidPeerName(name)) return next();
+    const subject = { name, key: req.query("key") };
+    const path = embedPathOf("news", subject);
     // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
     response.setHeader("access-control-allow-origin", "*");
     response.setHeader("cache-control", "no-store");
     response.setHeader("x-content-type-options", "nosniff");
-    const event = await eventAbout(name);
+    const event = await eventAbout(subject);
     if (response.closed) return RESPONSE_ALREADY_SENT;
     const watcher = openEventStream(env);
-    const connections = watchers.get(name) ?? new Set();
+    const connections = watchers.get(path) ?? new Set();
     connections.add(watcher);
     watcher.onClose(() => connections.delete(watcher));
     watcher.send(withTime(event));
-    if (!watchers.has(name)) {
-      watchers.set(name, connections);
+    if (!watchers.has(path)) {
+      watchers.set(path, connections);
       env.boundary.contain(
-        () => poll(name, connections, event),
+        () => poll(subject, connections, event),
         () => {
-          watchers.delete(name);
+          watchers.delete(path);
           for (const { close } of connections) close(closeCode.internalError);
         },
       );
@@ -162,7 +171,7 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
   const headers = { "access-control-allow-origin": "*" };
   const routes: WebRoutes = new Hono();
   return routes.post("/embed/:name/pat", async ({ req, env: { clientIp, boundary }, body }) => {
-    const key = (await findNara(req.param("name")))?.publicKey;
+    const key = (await findNara(req.param("name"), req.query("key")))?.publicKey;
     if (!key) return body(null, 404, headers);
     // Bound the pending writes. Passing 0 gives each client IP the minimum number of slots,
     // `limits.clientIp.minSlots`.

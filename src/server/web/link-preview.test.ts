@@ -54,7 +54,7 @@ test("the origin is escaped in attributes", () => {
 });
 
 const requestOembed = (query: Readonly<Record<string, string>>): Promise<Response> =>
-  handleOembed(new URLSearchParams(query), "https://nara.example", async (name) => name);
+  handleOembed(new URLSearchParams(query), "https://nara.example", async () => undefined);
 
 test("oEmbed returns an iframe for the link to a nara", async () => {
   const response = await requestOembed({ url: "https://nara.example/nara/r%C3%ADo-7?from=chat" });

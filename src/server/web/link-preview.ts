@@ -7,7 +7,13 @@
 import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
-import { asShownName, type ShownName } from "../../shared/display-name.ts";
+import {
+  asShownName,
+  type NamedNara,
+  publicName,
+  type ShownName,
+} from "../../shared/display-name.ts";
+import { embedPathOf, shortKeyOf } from "../../shared/embed-paths.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 import { cardPixels, defaultPicture } from "./cards.ts";
 
@@ -67,7 +73,7 @@ export function withLinkPreview(
 }
 
 const cardOf = (name: string): PreviewPicture => ({
-  path: `/card/${encodeURIComponent(name)}.png`,
+  path: embedPathOf("png", { name }),
   ...cardPixels,
 });
 
@@ -92,15 +98,17 @@ const iframeSize = { width: 320, height: 240 };
 export async function handleOembed(
   query: URLSearchParams,
   origin: string,
-  findShownName: (name: string) => Promise<string>,
+  findNara: (name: string) => Promise<NamedNara | undefined>,
 ): Promise<Response> {
   const name = nameAt(query.get("url") ?? "", origin);
   if (name === undefined) return new Response("No nara has this address.\n", { status: 404 });
   if ((query.get("format") ?? "json") !== "json") {
     return new Response("Only the JSON format is supported.\n", { status: 501 });
   }
-  const title = await findShownName(name);
-  const path = encodeURIComponent(name);
+  const nara = await findNara(name);
+  const title = publicName(nara ?? { name });
+  // Editors store the response, so it must keep meaning this nara.
+  const subject = { name, key: nara?.publicKey && shortKeyOf(nara.publicKey) };
   // The iframe fills the column. Editors that strip its style pass the column's width as `maxwidth`.
   const maxWidth = parsePixels(query.get("maxwidth"));
   const width = maxWidth ?? iframeSize.width;
@@ -120,10 +128,10 @@ export async function handleOembed(
       height,
       // WordPress hides an iframe that comes with a blockquote.
       html:
-        `<iframe src="${escapeHtml(`${origin}/embed/${path}`)}" title="${escapeHtml(title)}" ` +
+        `<iframe src="${escapeHtml(origin + embedPathOf("frame", subject))}" title="${escapeHtml(title)}" ` +
         `width="${width}" height="${height}" style="${style}" frameborder="0" ` +
         `sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>`,
-      thumbnail_url: `${origin}/card/${path}.png`,
+      thumbnail_url: origin + embedPathOf("png", subject),
       thumbnail_width: cardPixels.width,
       thumbnail_height: cardPixels.height,
     },

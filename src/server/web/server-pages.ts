@@ -13,12 +13,7 @@ import {
   toStaticFile,
 } from "../../relay/web/static-pages.ts";
 import type { View } from "../../shared/addresses.ts";
-import {
-  asShownName,
-  type NamedNara,
-  publicName,
-  type ShownName,
-} from "../../shared/display-name.ts";
+import { asShownName, type NamedNara, publicName } from "../../shared/display-name.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { withBothSpellings } from "./domains.ts";
 import { handleOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
@@ -52,19 +47,20 @@ export function createServerPages(
   const headers = iframeHeaders(built, embedders, publicUrl);
   const originOf = (request: HonoRequest): string => publicUrl ?? requestedOrigin(request);
 
-  const findShownName = async (name: string): Promise<ShownName> => {
-    const nara = await new Promise<NamedNara | undefined>((resolve, reject) => {
+  const findInTime = (name: string): Promise<NamedNara | undefined> =>
+    new Promise((resolve, reject) => {
       const cancel = clock.after(lookUpTimeoutMs, () => resolve(undefined));
       findNara(name).catch(ignoreStoreError).then(resolve, reject).finally(cancel);
     });
-    return publicName(nara ?? { name });
-  };
 
   /** Caches the page of each view, because compressing it takes 0.2 ms. */
   const views = new LRUCache<string, StaticFile>({ max: 200 });
   const pageOf = async (view: View, origin: string): Promise<StaticFile> => {
     const { name, subject } = viewInPreview(view);
-    const shownName = subject === undefined ? asShownName("") : await findShownName(subject);
+    const shownName =
+      subject === undefined
+        ? asShownName("")
+        : publicName((await findInTime(subject)) ?? { name: subject });
     const key = JSON.stringify([name, subject, shownName, origin]);
     const page =
       views.get(key) ??
@@ -89,7 +85,7 @@ export function createServerPages(
       return next();
     })
     .get("/oembed", ({ req }) =>
-      handleOembed(new URL(req.url).searchParams, originOf(req), findShownName),
+      handleOembed(new URL(req.url).searchParams, originOf(req), findInTime),
     )
     .route("/", pages);
 }

@@ -31,7 +31,7 @@ interface ServerRoutesDeps extends ServerContext {
   readonly recentGuests: Pick<RecentGuests, "list">;
   readonly removals: Pick<Removals, "find">;
   /** Returns what the residents know about a nara, for embeds and pictures. */
-  findNara(name: string): Promise<EmbeddedNara | undefined>;
+  findNara(name: string, key?: string): Promise<EmbeddedNara | undefined>;
   /** Renders `/metrics`. Undefined if that endpoint is disabled. */
   readonly metricsText: (() => Promise<string>) | undefined;
 }

@@ -15,11 +15,12 @@ import { frame as frameEs } from "../../locales/es/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
 import type { ShownText } from "../../locales/phrase.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import { addressOf, decodeSubject } from "../../shared/addresses.ts";
+import { decodeSubject } from "../../shared/addresses.ts";
 import { unknownAppearance } from "../../shared/creature/drawing.ts";
 import { temperOf } from "../../shared/creature/face.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { publicName, type ShownName } from "../../shared/display-name.ts";
+import { embedPathOf } from "../../shared/embed-paths.ts";
 import { defaultAura } from "../../shared/tokens.ts";
 import creatureStyles from "../components/creature.css?inline";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
@@ -47,6 +48,7 @@ const language = languageOfFrame(window);
 const texts = { en: frameEn, es: frameEs }[language];
 const moods = { en: commonEn, es: commonEs }[language].buzz;
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
+const subject = { name, key: new URLSearchParams(location.search).get("key") ?? undefined };
 const isReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
 const [main, button, body, bubble] = [
   find("main"),
@@ -57,7 +59,7 @@ const [main, button, body, bubble] = [
 const creatures = createCreatures(window);
 const creature = creatures.add(body);
 document.documentElement.lang = language;
-find<HTMLAnchorElement>("a").href = addressOf("nara", name);
+find<HTMLAnchorElement>("a").href = embedPathOf("profile", subject);
 showName(publicName({ name }));
 const styles = new CSSStyleSheet();
 styles.replaceSync(creatureStyles + thingStyles);
@@ -167,7 +169,7 @@ function createPlayer() {
   async function reportPat(): Promise<void> {
     if (isPatReported) return;
     isPatReported = true;
-    const request = fetch(`${location.pathname}/pat`, { method: "POST", keepalive: true });
+    const request = fetch(embedPathOf("pat", subject), { method: "POST", keepalive: true });
     isPatReported = (await request.catch(() => undefined))?.ok === true;
   }
 
@@ -227,9 +229,7 @@ function followWhileNeeded(): void {
   const isNeeded = (isInView || main.hidden) && document.visibilityState === "visible";
   if (isNeeded === (stopFollowing !== undefined)) return;
   stopFollowing?.();
-  stopFollowing = isNeeded
-    ? subscribeToNara(location.pathname, showState, player.showLost)
-    : undefined;
+  stopFollowing = isNeeded ? subscribeToNara(subject, showState, player.showLost) : undefined;
 }
 function showState(nara: EmbeddedNara | null, nowMs: number): void {
   player.show(nara, nowMs);

@@ -5,11 +5,12 @@
  *
  * | markup | what it shows |
  * |---|---|
- * | `<nara-embed nara="NAME">` | that nara |
+ * | `<nara-embed nara="NAME">` | that nara, or an egg if `nara-key` names another |
  * | `<nara-embed village="NAME">` | the website's current visitors as guest naras. The name defaults to the host name |
  * | only the script | the current visitors, at the position of the script |
  */
 
+import { embedPathOf } from "../../shared/embed-paths.ts";
 import { withLanguage } from "../navigation/embedding.ts";
 import type { EmbedNews, NaraEmbedElement } from "./embed-types.ts";
 import { embedTextsIn, type FromFrame, languageForFrame, type ToFrame } from "./host-page.ts";
@@ -41,7 +42,7 @@ iframe { width: 100%; height: 100%; border: 0; border-radius: 16px; color: light
 `;
 
 class NaraEmbed extends HTMLElement implements NaraEmbedElement {
-  static readonly observedAttributes = ["nara", "village", "lang"];
+  static readonly observedAttributes = ["nara", "nara-key", "village", "lang"];
   readonly #content = document.createElement("slot");
   readonly #frame = document.createElement("iframe");
   /**
@@ -95,7 +96,10 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     const path =
       nara === null
         ? `village/${encodeURIComponent(village)}`
-        : `embed/${encodeURIComponent(nara)}`;
+        : embedPathOf("frame", {
+            name: nara,
+            key: this.getAttribute("nara-key") ?? undefined,
+          }).slice(1);
     // Fall back to the document's language, because `closest` does not cross the boundary of a
     // shadow root.
     const tag = this.closest("[lang]")?.getAttribute("lang") ?? document.documentElement.lang;

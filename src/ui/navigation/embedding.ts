@@ -6,11 +6,8 @@
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import { addressOf } from "../../shared/addresses.ts";
+import { type EmbedSubject, embedPathOf } from "../../shared/embed-paths.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
-
-/** Returns the path of the iframe document that shows the nara. */
-export const iframePathOf = (name: string): string => `/embed/${encodeURIComponent(name)}`;
 
 /**
  * Appends the language as a URL fragment. Fragments are not sent to the server, so all languages
@@ -26,16 +23,16 @@ const placeholderStyle = "display:grid;min-height:240px;text-align:center";
  * Returns the HTML snippet that embeds one nara. Browsers load the small SVG as its fallback, and
  * feed readers that lack `<picture>` load the PNG.
  *
- * @param name untrusted, because it may come from the URL. It is escaped here
+ * @param nara its name is untrusted, because it may come from the URL. It is escaped here
  * @param origin the origin of the server
  * @param label the text alternative of the picture
  */
-export const naraSnippet = (name: string, origin: string, label = name): string => {
-  const subject = encodeURIComponent(name);
+export const naraSnippet = (nara: EmbedSubject, origin: string, label = nara.name): string => {
+  const key = nara.key ? ` nara-key="${escapeHtml(nara.key)}"` : "";
   return [
-    `<nara-embed nara="${escapeHtml(name)}" style="${placeholderStyle}"><a href="${origin}${addressOf("nara", name)}">`,
-    `<picture><source type="image/svg+xml" srcset="${origin}/card/${subject}.svg">`,
-    `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${escapeHtml(label)}"></picture></a></nara-embed>`,
+    `<nara-embed nara="${escapeHtml(nara.name)}"${key} style="${placeholderStyle}"><a href="${origin}${embedPathOf("profile", nara)}">`,
+    `<picture><source type="image/svg+xml" srcset="${origin}${embedPathOf("svg", nara)}">`,
+    `<img src="${origin}${embedPathOf("png", nara)}" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${escapeHtml(label)}"></picture></a></nara-embed>`,
     scriptOf(origin),
   ].join("");
 };
@@ -63,7 +60,7 @@ const minRetryDelayMs = 5000;
  * @param onLost called when reconnecting has failed
  */
 export function subscribeToNara(
-  frameAddress: string,
+  subject: EmbedSubject,
   onState: (nara: EmbeddedNara | null, nowMs: number) => void,
   onLost: () => void = () => {},
 ): Cancel {
@@ -72,7 +69,7 @@ export function subscribeToNara(
   let serverMs: number | undefined;
   let errors = 0;
   const open = (): void => {
-    stream = new EventSource(`${frameAddress}/news`);
+    stream = new EventSource(embedPathOf("news", subject));
     stream.addEventListener("open", () => {
       errors = 0;
     });

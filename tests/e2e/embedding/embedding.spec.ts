@@ -22,7 +22,7 @@ test.beforeAll(async () => {
   website = await startWebsite();
 });
 test.beforeEach(() => {
-  website.html = naraSnippet(name, server.url);
+  website.html = naraSnippet({ name }, server.url);
   website.policy = "";
 });
 test.afterAll(async () => {

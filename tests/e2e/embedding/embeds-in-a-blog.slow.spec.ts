@@ -48,7 +48,7 @@ for (const [width, layout] of [
   [1100, "display:flex;flex-direction:column;align-items:center"],
 ] as const) {
   test(`both snippets fill a column of ${width} px, without a layout shift`, async ({ page }) => {
-    const snippets = villageSnippet(server.url, "naras") + naraSnippet(nara, server.url);
+    const snippets = villageSnippet(server.url, "naras") + naraSnippet({ name: nara }, server.url);
     website.html = `<main style="width:${width}px;${layout}">${snippets}</main>`;
     const loadScript = await openWithoutScript(page);
     await expect(page.getByRole("link", { name: "naras", exact: true })).toBeVisible();

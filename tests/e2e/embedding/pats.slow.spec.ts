@@ -24,7 +24,7 @@ test("visitors pat an offline nara, and its user sees the count after returning"
   browser,
 }) => {
   const name = await visitAfterBirth(page, server.url);
-  website.html = naraSnippet(name, server.url);
+  website.html = naraSnippet({ name }, server.url);
   const visitor = await browser.newPage({ hasTouch: true });
   await visitor.goto(website.url);
   const iframe = visitor.frameLocator("nara-embed iframe");

@@ -63,7 +63,7 @@ for (const [how, aheadMs, delayMs] of [
     await expect(page.getByRole("article")).toContainText("what time", { timeout: 70_000 });
 
     const guest = await context.newPage();
-    website.html = naraSnippet(name, url);
+    website.html = naraSnippet({ name }, url);
     await guest.goto(website.url);
     const iframe = guest.frameLocator("nara-embed iframe");
     await expect(iframe.locator("#visit")).toHaveText("Visit");

@@ -116,7 +116,7 @@ test("the village embed and the single-nara embed work when translated", async (
   const neighbour = await firstNeighbourName(page);
   const website = await startWebsite();
   const iframe = page.frameLocator("nara-embed iframe");
-  website.html = naraSnippet(neighbour, server.url);
+  website.html = naraSnippet({ name: neighbour }, server.url);
   await page.goto(website.url);
   await expect(iframe.locator("#mood font font")).toBeVisible();
   await expect(iframe.locator("h1")).toHaveText(/^(Pim|Oda|Bram|Fen|Ivo|Lumi|Zuzu)$/);

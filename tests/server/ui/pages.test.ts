@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { readBuildMarker } from "../../../src/shared/build-marker.ts";
+import { embedPathOf, shortKeyOf } from "../../../src/shared/embed-paths.ts";
 import { nowNs, residentsOf, serverForFile, signerNamed } from "../support/fixtures.ts";
 import { joinPlaza } from "../support/plaza-client.ts";
 import { buildFolder } from "../support/server.ts";
@@ -263,6 +264,50 @@ test("a known nara has a card, and an unknown one gets a generic image", async (
   expect(svg.headers["content-type"]).toBe("image/svg+xml");
   expect(svg.headers["content-security-policy"]).toContain("default-src 'none'");
   expect(svg.text).toContain("<title>Pim:");
+});
+
+async function residentAsEmbedded() {
+  const news = await watch(server, `/embed/${resident}/news`);
+  await news.waitFor('"primary":"#').finally(news.close);
+  return JSON.parse(
+    news
+      .text()
+      .match(/^data: (\{.*\})$/gm)!
+      .at(-1)!
+      .slice(6),
+  );
+}
+
+test("a badge is 20 pixels high, and its title says whose opinion its clout is", async () => {
+  await residentAsEmbedded();
+  const { status, headers, text } = await fetchPath(server, `/badge/${resident}.svg`);
+  expect([status, headers["content-type"]]).toEqual([200, "image/svg+xml"]);
+  expect(headers["cross-origin-resource-policy"]).toBe("cross-origin");
+  expect(text).toMatch(/^<svg [^>]*height="20"/);
+  expect(text).toMatch(/<title>Pim has clout [−\d.]+, in the median opinion of .* residents/);
+  expect(await statusAt(server, `/badge/${resident}.png`)).toBe(404);
+  const unknown = await fetchPath(server, "/badge/%3Cmallory%3E.svg");
+  expect(unknown.status).toBe(200);
+  expect(unknown.text).not.toMatch(/mallory|clout/);
+});
+
+test("a snippet that names a key shows no nara with another key, in any form", async () => {
+  const key = shortKeyOf((await residentAsEmbedded()).publicKey);
+  const otherKey = shortKeyOf(signerNamed("carol").publicKey);
+  // The right key comes first, so that the caches are full.
+  for (const named of [key, otherKey, key.slice(0, 4), key]) {
+    const isMeant = named === key;
+    const pathOf = (part: Parameters<typeof embedPathOf>[0]) =>
+      embedPathOf(part, { name: resident, key: named });
+    for (const part of ["svg", "badge"] as const)
+      expect((await fetchPath(server, pathOf(part))).text.includes("Pim")).toBe(isMeant);
+    expect(await statusAt(server, pathOf("png"))).toBe(isMeant ? 200 : 404);
+    expect(await statusAt(server, pathOf("pat"), { method: "POST" })).toBe(isMeant ? 204 : 404);
+    const news = await watch(server, pathOf("news"));
+    await news.waitFor(isMeant ? '"character":"pim"' : "data: null").finally(news.close);
+  }
+  const oembed = await fetchPath(server, `/oembed?url=${server.url}/nara/${resident}`);
+  expect(JSON.parse(oembed.text).html).toContain(`/embed/${resident}?key=${key}"`);
 });
 
 test("link previews call a resident by its character's name", async () => {

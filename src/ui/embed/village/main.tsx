@@ -24,7 +24,7 @@ import { type CommandFeedback, createFeedbackFor } from "../../components/feedba
 import { DisplayContextProvider } from "../../context/display-context.ts";
 import { newLinkCode, sendSoul } from "../../features/devices/link-code.ts";
 import { applyAura } from "../../naras/apply-aura.ts";
-import { iframePathOf, subscribeToNara } from "../../navigation/embedding.ts";
+import { subscribeToNara } from "../../navigation/embedding.ts";
 import { linkWithSecret } from "../../navigation/page-address.ts";
 import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "../host-page.ts";
 import { createGuestPage, type GuestPage } from "./guest-page.ts";
@@ -169,7 +169,7 @@ function createGuestAdoption(page: GuestPage, feedback: CommandFeedback, isRunni
     stopFollowing();
     if (!isRunning() || !flags.has("guest-kept") || document.visibilityState === "hidden") return;
     const { name, publicKey } = client.view.me;
-    stopNews = subscribeToNara(iframePathOf(name), (atHome) => {
+    stopNews = subscribeToNara({ name }, (atHome) => {
       if (atHome?.publicKey === publicKey) void replaceGuest(name);
     });
   };

@@ -2,8 +2,10 @@
  * The embed dialog: choose a nara or a village of readers, see the result, and copy its snippet
  * (docs/how-to/embedding.md).
  */
+
 import { createSignal, Show } from "solid-js";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
+import { embedPathOf, shortKeyOf } from "../../../shared/embed-paths.ts";
 import { previewVillage } from "../../../shared/server-contract.ts";
 import { Segments } from "../../components/controls.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -11,12 +13,7 @@ import { CopyButton } from "../../components/share.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import {
-  iframePathOf,
-  naraSnippet,
-  villageSnippet,
-  withLanguage,
-} from "../../navigation/embedding.ts";
+import { naraSnippet, villageSnippet, withLanguage } from "../../navigation/embedding.ts";
 import "./embed-sheet.css";
 
 type EmbedKind = "nara" | "village";
@@ -41,13 +38,19 @@ const Choice = (props: { readonly name: string }) => {
   const texts = useTexts("embedding");
   const [kind, setKind] = createSignal<EmbedKind>("nara");
   const isMine = (): boolean => props.name === client.view.me.name;
+  const subject = () => {
+    const nara = [client.view.me, ...client.view.neighbours].find(
+      ({ name }) => name === props.name,
+    );
+    return { name: props.name, key: nara && shortKeyOf(nara.publicKey) };
+  };
   const publicName = (): string => names.withoutNicknames().shownName(props.name);
   const snippet = (): string =>
     kind() === "nara"
-      ? naraSnippet(props.name, location.origin, publicName())
+      ? naraSnippet(subject(), location.origin, publicName())
       : villageSnippet(location.origin, texts.villageLink);
   const previewPath = (): string =>
-    kind() === "nara" ? iframePathOf(props.name) : `/village/${previewVillage}`;
+    kind() === "nara" ? embedPathOf("frame", subject()) : `/village/${previewVillage}`;
   const notes = (): readonly string[] => {
     if (kind() === "village") return [texts.aboutVillage];
     if (isMine()) return [texts.noNicknames, texts.sleepsWhileClosed, pats()];

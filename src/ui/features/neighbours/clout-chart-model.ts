@@ -3,6 +3,7 @@
 import { tenthsOf } from "../../../app/base/rounding.ts";
 import { dayMs, toWholeDay } from "../../../app/gate/days.ts";
 import type { CloutMoment, CloutScore } from "../../../app/view/view.ts";
+import { median } from "../../../shared/median.ts";
 
 export interface Spot {
   readonly x: number;
@@ -71,10 +72,8 @@ export function findTapped(
 
 /** Returns the median, if there is more than one person, and the clout of any is remembered. */
 export function medianOf(people: readonly CloutScore[]): number | undefined {
-  const sorted = people.map(({ points }) => points).sort((a, b) => a - b);
-  if (sorted.length < 2 || sorted.every((points) => points === 0)) return undefined;
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
+  const all = people.map(({ points }) => points);
+  return all.length < 2 || all.every((points) => points === 0) ? undefined : median(all);
 }
 
 /** Returns those with the most clout, if they have any. `people` has the highest first. */

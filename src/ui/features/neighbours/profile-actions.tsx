@@ -3,6 +3,7 @@
 import { createEffect, createMemo, createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { ShownName } from "../../../shared/display-name.ts";
+import { embedPathOf } from "../../../shared/embed-paths.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
 import { Confirmation } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -14,7 +15,6 @@ import { relationTo, subjectOf, useFriendName } from "../../contacts/friend-name
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { minutesUntil } from "../../context/time.ts";
-import { iframePathOf } from "../../navigation/embedding.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { AbuseReportProfileLink, BlockButton } from "../moderation/moderation.tsx";
 
@@ -236,7 +236,10 @@ export const StrangerActions = (props: StrangerActionsProps) => {
    * visitor per day.
    */
   const sendPat = async (): Promise<ShownResult<void>> => {
-    const response = await fetchText(`${iframePathOf(props.nara.name).slice(1)}/pat`, "POST");
+    const response = await fetchText(
+      embedPathOf("pat", { name: props.nara.name }).slice(1),
+      "POST",
+    );
     return response?.status === 204
       ? { ok: true, value: undefined }
       : { ok: false, error: errors["not-connected"], code: "not-connected" };

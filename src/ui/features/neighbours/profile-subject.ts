@@ -11,11 +11,11 @@ import {
 } from "../../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
+import { embedPathOf } from "../../../shared/embed-paths.ts";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { findBlocked, relationTo, subjectOf, useSubject } from "../../contacts/friend-names.ts";
 import { withCharacter } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { iframePathOf } from "../../navigation/embedding.ts";
 
 export type ProfileSubject = ReturnType<typeof createProfileSubject>;
 
@@ -102,6 +102,8 @@ export function createProfileSubject(subject: () => string) {
     appearance,
     lacksAppearance,
     withKey,
+    /** Undefined while it is unknown. */
+    publicKey: (): string | undefined => (isMe() ? view.me.publicKey : withKey()?.publicKey),
     relation,
     /** The server's response does not pass the worker, and may be about a blocked key. */
     blocked: () => findBlocked(view, withKey()?.publicKey),
@@ -119,7 +121,7 @@ export function createProfileSubject(subject: () => string) {
 const fetchFromServer = (name: string): Promise<EmbeddedNara | "failed" | null> =>
   new Promise((resolve) => {
     if (!isValidPeerName(name)) return resolve(null);
-    const stream = new EventSource(`${iframePathOf(name)}/news`);
+    const stream = new EventSource(embedPathOf("news", { name }));
     const finish = (nara: EmbeddedNara | "failed" | null): void => {
       stream.close();
       resolve(nara);

@@ -3,11 +3,13 @@
  * nara.
  */
 
+import { useLocation } from "@solidjs/router";
 import { Match, Show, Switch } from "solid-js";
 import { isPersonalityKnown } from "../../../app/view/absent-neighbour.ts";
 import { describeTrend } from "../../../locales/event-wording.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
+import { matchesKey } from "../../../shared/embed-paths.ts";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, Prose } from "../../components/nara-name.tsx";
@@ -41,10 +43,22 @@ import "./neighbours.css";
 /** @param props.subject the route parameter: a name, a friend's key, or arbitrary text */
 export const Profile = (props: { readonly subject: string }) => {
   const subject = createProfileSubject(() => props.subject);
+  const texts = useTexts("profile");
+  const address = useLocation();
+  /** A website's link names a key, and its name may have passed to another nara since. */
+  const isOther = (): boolean => {
+    const [publicKey, key] = [subject.publicKey(), new URLSearchParams(address.search).get("key")];
+    return publicKey !== undefined && !matchesKey(publicKey, key ?? undefined);
+  };
   return (
-    <Show when={subject.blocked()} fallback={<ProfileDialog subject={subject} />}>
-      {(nara) => <BlockedSheet nara={nara()} />}
-    </Show>
+    <Switch fallback={<ProfileDialog subject={subject} />}>
+      <Match when={isOther()}>
+        <Dialog id="profile" title={texts.notHere}>
+          <p>{texts.nameHasPassed}</p>
+        </Dialog>
+      </Match>
+      <Match when={subject.blocked()}>{(nara) => <BlockedSheet nara={nara()} />}</Match>
+    </Switch>
   );
 };
 

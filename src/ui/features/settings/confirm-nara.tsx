@@ -14,7 +14,7 @@ import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { type SignInSource, usePage } from "../../context/page-context.ts";
-import { iframePathOf, subscribeToNara } from "../../navigation/embedding.ts";
+import { subscribeToNara } from "../../navigation/embedding.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
 import { currentAddress } from "../../navigation/page-address.ts";
 import type { UnwrappedNara } from "../devices/link-code.ts";
@@ -120,7 +120,7 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
  * client has requested, so this function subscribes to the nara until the server knows its aura.
  */
 function letServerRemember(name: string): void {
-  const stop = subscribeToNara(iframePathOf(name), (nara) => {
+  const stop = subscribeToNara({ name }, (nara) => {
     if (nara !== null && nara.aura.primary !== "") stop();
   });
 }
