@@ -147,6 +147,9 @@ test("Home promises a sprout for tomorrow, and shows it on the next day", async 
   await page.clock.setFixedTime(noon + 86_400_000);
   await plant.click();
   await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
+  // Below the heading of an earlier day, the diary has times of day instead of ages.
+  const yesterday = page.getByRole("list", { name: "Yesterday" });
+  await expect(yesterday.locator("time").first()).toHaveText(/\d:\d\d/);
 });
 
 test("at 200 % text size, a phone shows the joke of a tease, and the stamp button above the navigation", async ({

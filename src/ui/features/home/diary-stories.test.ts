@@ -60,6 +60,21 @@ test("a nara that is named like a word is renamed only where it is meant", () =>
   expect(storyTexts([carried], shownName)).toEqual(["a postcard from Ben / a postcard"]);
 });
 
+test("what only shows that a stranger was there on some day has no story, unless it is about the user", () => {
+  const midnight = { atMs: new Date(evening).setHours(0, 0, 0, 0) };
+  const ofOthers: readonly Activity[] = [
+    { ...base(1, "ben"), isMine: false, type: "arrival" },
+    { ...base(2, "ben"), isMine: false, type: "goodbye" },
+    { ...base(3, "pip"), isMine: false, type: "wave", target: "ben" },
+    tease(4, "ben", "pip", true),
+  ];
+  for (const witnessed of ofOthers) {
+    expect(storyTexts([witnessed])).toHaveLength(1);
+    expect(storyTexts([{ ...witnessed, ...midnight }])).toEqual([]);
+  }
+  expect(storyTexts([{ ...tease(5, "ben", "mochi", true), ...midnight }])).toHaveLength(1);
+});
+
 test("a recovered note links to the notebook", () => {
   expect(stories([{ ...base(1, "mochi"), type: "note-recovered" }])).toContainEqual(
     expect.objectContaining({ text: "your note is back", link: { view: "notebook" } }),

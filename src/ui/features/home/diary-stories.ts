@@ -10,6 +10,7 @@ import {
   isGestureTo,
   namesOf,
 } from "../../../app/activity/activity.ts";
+import { isWholeDay } from "../../../app/gate/days.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
 import type { Phrase, ShownText } from "../../../locales/phrase.ts";
@@ -90,12 +91,14 @@ export function buildStories(
     isByUser: false,
   };
   const stories = new Map([[start.id, start]]);
-  const quoted = selectQuotedTeases(activities);
-  const flood = findFlood(activities, context);
-  for (const activity of activities.toSorted((a, b) => a.atMs - b.atMs)) {
+  // What is known only by its day says no more than that a stranger was there (gate/visit-times.ts).
+  const told = activities.filter(({ isMine, atMs }) => isMine || !isWholeDay(atMs));
+  const quoted = selectQuotedTeases(told);
+  const flood = findFlood(told, context);
+  for (const activity of told.toSorted((a, b) => a.atMs - b.atMs)) {
     const wording = flood.has(activity)
       ? describeFlood(activity, context)
-      : describeActivity(activity, activities, quoted, context);
+      : describeActivity(activity, told, quoted, context);
     if (wording === undefined) continue;
     const { id, atMs, actor, target, isMine, mail } = activity;
     const subject = mail ? subjectOf({ key: mail.friendKey }) : actor === myName ? target : actor;

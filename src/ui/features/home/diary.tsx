@@ -78,6 +78,7 @@ export const Diary = () => {
     if (section === today() - 1) return texts.yesterday;
     return texts.earlierDay((rowsIn(section)[0] ?? foldedIn(section)[0])?.atMs ?? now());
   };
+  const isEarlierDay = (section: DiarySection) => section !== "missed" && section < today();
   const isInSight = useIsPageInSight();
   markMailRead(() => (isInSight() ? unreadMailOf([...sections().keys()].flatMap(rowsIn)) : []));
   createEffect(() => {
@@ -91,11 +92,16 @@ export const Diary = () => {
           <>
             <h2 class="diary-day">{titleOf(section)}</h2>
             <Show when={rowsIn(section).length > 0}>
-              <Stories stories={rowsIn(section)} label={titleOf(section)} />
+              <Stories
+                stories={rowsIn(section)}
+                label={titleOf(section)}
+                hasDate={isEarlierDay(section)}
+              />
             </Show>
             <Show when={foldedIn(section).length > 0}>
               <FoldedStories
                 stories={foldedIn(section)}
+                hasDate={isEarlierDay(section)}
                 startsOpen={wereProgramsShown() && section === today()}
               />
             </Show>
@@ -108,6 +114,7 @@ export const Diary = () => {
 
 const FoldedStories = (props: {
   readonly stories: readonly Story[];
+  readonly hasDate: boolean;
   readonly startsOpen: boolean;
 }) => {
   const { names } = usePage();
@@ -126,7 +133,7 @@ const FoldedStories = (props: {
         {label()}
       </summary>
       <Show when={isOpen()}>
-        <Stories stories={props.stories} label={label()} />
+        <Stories stories={props.stories} label={label()} hasDate={props.hasDate} />
       </Show>
     </details>
   );
@@ -174,6 +181,8 @@ export const useStories = (
 interface StoriesProps {
   readonly stories: readonly DiaryStory[];
   readonly label: string;
+  /** True if a heading names an earlier day. Rows then show the time of day instead of their age. */
+  readonly hasDate?: boolean;
   /**
    * Set if the list is on a nara's profile: the name of that nara. Rows do not link to the profile
    * that is already open.
@@ -197,9 +206,12 @@ export const Stories = (props: StoriesProps) => {
           <Show when={byId().get(id)}>
             {(story) => (
               <li>
-                <Show when={!isHere(story())} fallback={<Row story={story()} />}>
+                <Show
+                  when={!isHere(story())}
+                  fallback={<Row story={story()} hasDate={props.hasDate} />}
+                >
                   <Link {...story().link}>
-                    <Row story={story()} />
+                    <Row story={story()} hasDate={props.hasDate} />
                   </Link>
                 </Show>
                 <Show when={story().folded}>{(tease) => <FoldedReason activity={tease()} />}</Show>
@@ -212,10 +224,11 @@ export const Stories = (props: StoriesProps) => {
   );
 };
 
-const Row = (props: { readonly story: DiaryStory }) => {
+const Row = (props: { readonly story: DiaryStory; readonly hasDate: boolean | undefined }) => {
   const { now } = usePage();
   const texts = useTexts("diary");
   const { duration, timeAgo } = useTexts("common");
+  const dates = useTexts("dates");
   // All story objects are recreated whenever a story is added. Memoize the fields, so that
   // unchanged rows are not rendered again.
   const field = <Name extends "text" | "detail" | "atMs">(name: Name) =>
@@ -223,6 +236,7 @@ const Row = (props: { readonly story: DiaryStory }) => {
   const [text, detail, atMs] = [field("text"), field("detail"), field("atMs")];
   const age = (): string => {
     if (isWholeDay(atMs())) return timeAgo(now(), atMs());
+    if (props.hasDate) return dates.time(atMs());
     const ageMs = roundedAgeMs(now(), atMs());
     return ageMs > 0 ? duration(ageMs) : texts.now;
   };
