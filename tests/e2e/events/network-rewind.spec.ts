@@ -32,6 +32,7 @@ test("the strip rewinds the log and the opinions, and Back returns to the reader
     await page.mouse.up();
     await expect(page).toHaveURL(/at=\d+/);
     await expect(page.getByText("Replayed from what")).toBeVisible();
+    await expect(page.getByRole("button", { name: "Pause" })).toBeHidden();
     expect(await axeViolationsOf(page)).toEqual([]);
   });
 
@@ -73,5 +74,18 @@ test("the strip rewinds the log and the opinions, and Back returns to the reader
     await expect(page.locator("[data-basis=estimated]")).toHaveCount(0);
     await page.keyboard.press("PageDown");
     await expect(page).toHaveURL(/at=\d+/);
+  });
+
+  await test.step("Back restores the position among a few results that lie far apart", async () => {
+    await navigateTo(page, "Home");
+    await openView(page, "/network?search=hermit");
+    await expect(page.locator(".log-summary")).toHaveText("15 found");
+    await log.evaluate((element) => element.scrollTo(0, 30));
+    await expect(log.locator(".log-current p")).toBeVisible();
+    await navigateTo(page, "Home");
+    await expect(log).toBeHidden();
+    await page.goBack();
+    await expect(page.locator(".log-summary")).toHaveText("15 found");
+    await expect.poll(() => log.evaluate((element) => element.scrollTop)).toBe(30);
   });
 });

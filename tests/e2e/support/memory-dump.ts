@@ -67,12 +67,19 @@ export function createMemoryDump(count: number, subject: string, nowMs: number):
   return { dump: [...dumpLines(events)].join(""), events, names: authors.map(({ name }) => name) };
 }
 
-/** Creates `count` teases that a person has chosen to send, from four days ago until two days ago. */
+/**
+ * Creates `count` teases that a person has chosen to send, from four days ago until two days ago.
+ * Every hundredth is aimed at `hermit`.
+ */
 export function createTeaseDump(count: number, nowMs: number): string {
   const { name, publicKey, sign } = createAuthor("citizen");
   const timeOf = (index: number) => nsOfMs(nowMs - Math.round((4 - (2 * index) / count) * dayMs));
   const teases = Array.from({ length: count }, (_, index) =>
-    sign("social", timeOf(index + 1), userTeasePayload(name, "stranger", "comeback")),
+    sign(
+      "social",
+      timeOf(index + 1),
+      userTeasePayload(name, index % 100 ? "stranger" : "hermit", "comeback"),
+    ),
   );
   const heyThere = sign("hey-there", timeOf(0), { From: name, PublicKey: publicKey });
   return [...dumpLines([heyThere, ...teases])].join("");

@@ -169,15 +169,17 @@ export const LogPanel = (props: PanelProps) => {
     }),
   );
 
+  const hasEnoughResults = (): boolean => !words() || found().length >= minResults;
   const place = createLogPlace({
     store: props.placeStore,
     view: () => JSON.stringify([filter(), words()]),
     rows,
+    // The first results of a search may be too few to scroll to the place.
     hasLoaded: (atMs) =>
-      loaded() === "all" || (loaded() === "part" && (items().at(-1)?.atMs ?? atMs) < atMs),
+      loaded() === "all" ||
+      (loaded() === "part" && hasEnoughResults() && (items().at(-1)?.atMs ?? atMs) < atMs),
     unfolded: () => ({ group: openGroup(), item: pinnedKey() ? undefined : selectedKey() }),
   });
-  const hasEnoughResults = (): boolean => !words() || found().length >= minResults;
   createEffect(
     on([log, place.isRestoring, hasEnoughResults], ([{ error }, isRestoring, hasEnough]) => {
       // The feed ignores a call during the request that has published this state.
@@ -269,9 +271,11 @@ export const LogPanel = (props: PanelProps) => {
             onInput={deselect}
             onSearch={(search) => props.onSelect({ search, event: selectedKey() })}
           />
-          <button type="button" onClick={() => (isPaused() ? resume() : setPaused(true))}>
-            {isPaused() ? texts.resume : texts.pause}
-          </button>
+          <Show when={!props.past}>
+            <button type="button" onClick={() => (isPaused() ? resume() : setPaused(true))}>
+              {isPaused() ? texts.resume : texts.pause}
+            </button>
+          </Show>
         </>
       }
     >
