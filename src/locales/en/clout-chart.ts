@@ -12,7 +12,7 @@ export const chart = {
   earlier: "Earlier",
   later: "Later",
   median: "village median",
-  hint: "Tap a day or a dot.",
+  hint: "Tap a day to see who led, or a dot to see what happened.",
   /** Explains why the line starts where it does. */
   origin: "Replayed from what your nara remembers.",
   nothing: "Your nara remembers nothing that would draw a line yet.",

@@ -9,7 +9,7 @@ export const chart: typeof english.chart = {
   earlier: "Antes",
   later: "Después",
   median: "mediana del pueblo",
-  hint: "Toca un día o un punto.",
+  hint: "Toca un día para ver quién iba en cabeza, o un punto para ver qué pasó.",
   origin: "Según lo que recuerda tu nara.",
   nothing: "Tu nara aún no recuerda nada con que trazar una línea.",
   deed({ topic, change }, target) {

@@ -179,12 +179,13 @@ const Chart = (props: ChartProps & { readonly moments: readonly CloutMoment[] })
         </button>
       </figcaption>
       <p class="help">
-        {texts.hint} {texts.origin}{" "}
+        {texts.hint}{" "}
         <Show when={medians().size > 1}>
           <span class="chart-key">{texts.median}</span>
         </Show>
       </p>
       <Fold title={texts.table.title}>
+        <p class="help">{texts.origin}</p>
         <table>
           <thead>
             <tr>
@@ -268,6 +269,7 @@ const Plot = (props: {
 /** Shows by how many places somebody has moved on the ladder. */
 export const Move = (props: { readonly texts: ChartTexts; readonly places: number }) => (
   <small class="step-move" role="img" aria-label={props.texts.moved(props.places)}>
-    {props.places > 0 ? "▲" : "▼"} {Math.abs(props.places)}
+    {props.places > 0 ? "▲" : "▼"}
+    {Math.abs(props.places)}
   </small>
 );

@@ -176,19 +176,19 @@ const Step = (props: {
     <li class="step" data-mine={isMine() ? "" : undefined}>
       <span class="step-place" classList={{ long: props.step.place > 99 }}>
         {props.step.place || ""}
+        <Show when={props.move}>
+          {(places) => (
+            <WithCloutChart>
+              {({ Move, texts }) => <Move texts={texts} places={places()} />}
+            </WithCloutChart>
+          )}
+        </Show>
       </span>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           <Face name={props.step.name} size={44} />
           <span class="step-name">
             <NaraName name={props.step.name} /> {isMine() && texts.you}{" "}
-            <Show when={props.move}>
-              {(places) => (
-                <WithCloutChart>
-                  {({ Move, texts }) => <Move texts={texts} places={places()} />}
-                </WithCloutChart>
-              )}
-            </Show>
             <Show when={isAway()}>
               <small class="hidden">{texts.away}</small>
             </Show>
