@@ -7,26 +7,22 @@
  * The URL is `/village/VILLAGE`.
  */
 
-import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, onCleanup, Show } from "solid-js";
 import { render } from "solid-js/web";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { loadVillageCatalogue } from "../../../locales/village-catalogue.ts";
-import type { Cancel } from "../../../nara/base/ports.ts";
 import { addressOf, decodeSubject } from "../../../shared/addresses.ts";
 import { scenerySvg } from "../../../shared/creature/scenery.ts";
 import { previewVillage } from "../../../shared/server-contract.ts";
 import { guestWorkerName } from "../../../worker/base/worker-names.ts";
 import workerUrl from "../../../worker/host/village-worker.ts?worker&url";
 import { connectToHost } from "../../../worker/page/connect.ts";
-import { listen } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
-import { type CommandFeedback, createFeedbackFor } from "../../components/feedback.tsx";
+import { createFeedbackFor } from "../../components/feedback.tsx";
 import { DisplayContextProvider } from "../../context/display-context.ts";
-import { newLinkCode, sendSoul } from "../../features/devices/link-code.ts";
 import { applyAura } from "../../naras/apply-aura.ts";
-import { subscribeToNara } from "../../navigation/embedding.ts";
-import { linkWithSecret } from "../../navigation/page-address.ts";
 import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "../host-page.ts";
+import { createGuestAdoption } from "./guest-adoption.ts";
 import { createGuestPage, type GuestPage } from "./guest-page.ts";
 import { Guests } from "./guests.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
@@ -140,56 +136,6 @@ const Village = (props: { readonly page: GuestPage; readonly name: string }) => 
     </main>
   );
 };
-
-/**
- * Lets the visitor adopt the guest as their nara in the app ("Keep this nara"). Must be called in a
- * component.
- * 1. `keep` encrypts the soul with a one-time code, and uploads it. It opens the app in a new
- *    window, where the visitor confirms. A separate window prevents clickjacking by the website.
- * 2. The guest keeps running in the iframe, because the visitor may close that window without
- *    confirming.
- * 3. The iframe waits until the server reports the guest on the app's plaza. The adoption is then
- *    complete.
- * 4. The iframe creates a new guest. Reusing the adopted nara would let anybody see when its owner
- *    visits the website.
- */
-function createGuestAdoption(page: GuestPage, feedback: CommandFeedback, isRunning: () => boolean) {
-  const { client, flags, catalogue } = page;
-  const texts = catalogue.village;
-  let stopNews: Cancel | undefined;
-
-  const replaceGuest = async (name: string): Promise<void> => {
-    stopFollowing();
-    if (!(await feedback.request("startAnew", [])).ok) return;
-    flags.set("guest-kept", false);
-    feedback.show(texts.guestMoved(page.names.shownName(name)));
-  };
-  const stopFollowing = (): void => stopNews?.();
-  const follow = (): void => {
-    stopFollowing();
-    if (!isRunning() || !flags.has("guest-kept") || document.visibilityState === "hidden") return;
-    const { name, publicKey } = client.view.me;
-    stopNews = subscribeToNara({ name }, (atHome) => {
-      if (atHome?.publicKey === publicKey) void replaceGuest(name);
-    });
-  };
-  createEffect(on(isRunning, follow));
-  listen(document, "visibilitychange", follow);
-  onCleanup(stopFollowing);
-
-  return {
-    /** Starts the adoption. Must be called during a click, or the browser blocks the new window. */
-    async keep(): Promise<void> {
-      const code = newLinkCode();
-      window.open(linkWithSecret("keep", code), "_blank", "noopener");
-      flags.set("guest-kept", true);
-      const sending = sendSoul(page, code);
-      if (!(await feedback.waitFor(sending)).ok) return;
-      feedback.show(texts.continueInWindow(page.names.shownName(client.view.me.name)));
-      follow();
-    },
-  };
-}
 
 const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 void loadVillageCatalogue(languageOfFrame(window)).then((catalogue) => {
