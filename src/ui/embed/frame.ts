@@ -14,7 +14,6 @@ import { common as commonEs } from "../../locales/es/common.ts";
 import { frame as frameEs } from "../../locales/es/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
 import type { ShownText } from "../../locales/phrase.ts";
-import type { Cancel } from "../../nara/base/ports.ts";
 import { decodeSubject } from "../../shared/addresses.ts";
 import { unknownAppearance } from "../../shared/creature/drawing.ts";
 import { temperOf } from "../../shared/creature/face.ts";
@@ -28,9 +27,9 @@ import { createStage, writeWords } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
 import { applyAura } from "../naras/apply-aura.ts";
 import { createCreatures } from "../naras/creatures.ts";
-import { subscribeToNara } from "../navigation/embedding.ts";
 import { actionDurationMs, playAction, wordsOf } from "./frame-actions.ts";
 import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "./host-page.ts";
+import { followWhileInView, sendPat } from "./shown-nara.ts";
 
 /** How long the reaction to a pat is shown. */
 const reactionMs = 2800;
@@ -169,8 +168,7 @@ function createPlayer() {
   async function reportPat(): Promise<void> {
     if (isPatReported) return;
     isPatReported = true;
-    const request = fetch(embedPathOf("pat", subject), { method: "POST", keepalive: true });
-    isPatReported = (await request.catch(() => undefined))?.ok === true;
+    isPatReported = await sendPat(subject);
   }
 
   return {
@@ -194,9 +192,7 @@ function createPlayer() {
     show(nara: EmbeddedNara | null, nowMs: number): void {
       receivedAtMs = nowMs;
       isConnected = true;
-      // A nara that the server no longer knows may be blocked or deleted, so nothing of it stays.
-      // If only its appearance is unknown, as after a restart, it sleeps in the previous one.
-      latest = nara && (nara.aura.primary ? nara : latest && { ...latest, isOnline: false });
+      latest = nara;
       showLatest();
     },
     wave(): void {
@@ -218,26 +214,4 @@ button.addEventListener("click", () => {
   player.pat();
 });
 
-/** Defined while the event stream is open. */
-let stopFollowing: Cancel | undefined;
-let isInView = false;
-/**
- * Keeps the event stream open only while the iframe is in view, or has no content yet. The loader
- * keeps an iframe without content transparent, which Firefox reports as being out of view.
- */
-function followWhileNeeded(): void {
-  const isNeeded = (isInView || main.hidden) && document.visibilityState === "visible";
-  if (isNeeded === (stopFollowing !== undefined)) return;
-  stopFollowing?.();
-  stopFollowing = isNeeded ? subscribeToNara(subject, showState, player.showLost) : undefined;
-}
-function showState(nara: EmbeddedNara | null, nowMs: number): void {
-  player.show(nara, nowMs);
-  followWhileNeeded();
-}
-document.addEventListener("visibilitychange", followWhileNeeded);
-// The observer also reports the initial state, which opens the stream.
-new IntersectionObserver((entries) => {
-  isInView = entries.at(-1)?.isIntersecting ?? false;
-  followWhileNeeded();
-}).observe(document.documentElement);
+followWhileInView(subject, player.show, player.showLost);
