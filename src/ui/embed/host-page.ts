@@ -1,6 +1,6 @@
 /**
  * The communication between an embed's iframe and the host page (the website that embeds it). The
- * host page provides the language and the colour scheme, and the iframe reports its height and a
+ * host page provides the language and the theme, and the iframe reports its height and a
  * status text (docs/explanation/embedding.md).
  */
 import type { Catalogue } from "../../locales/catalogue.ts";
@@ -17,22 +17,76 @@ export interface FromFrame {
   readonly news: string;
 }
 
+/** The computed values of the element's `--nara-*` properties, or "" for those that are not set. */
+export type Theme = Readonly<Record<"background" | "color" | "accent" | "radius", string>>;
+
 /** The message that the host page posts to the iframe. */
 export interface ToFrame {
   readonly colorScheme: "light" | "dark";
-  /** True to make the nara wave. */
-  readonly isWaving: boolean;
+  readonly theme: Theme;
+  /** What the nara should do for this reader. */
+  readonly action?: "wave" | "touch" | "hello" | undefined;
+}
+
+/** Returns black or white, whichever is legible on a colour. */
+const inkOn = (colour: string): string => `lch(from ${colour} clamp(0,(50 - l)*999,100) 0 0/1)`;
+
+/**
+ * Returns the CSS declarations that override the aura's tokens (src/shared/tokens.ts). Any website
+ * can post a theme, so only computed colours and a length are accepted.
+ */
+export function themeDeclarations(theme: Partial<Theme> | undefined): string {
+  const [background, color, accent] = [theme?.background, theme?.color, theme?.accent].map(
+    (value) => /^(rgba?|(ok)?l(ab|ch)|color)\([\w .,/%-]+\)$/.exec(`${value}`)?.[0],
+  );
+  // Dialogs and text must stay legible over a transparent background.
+  const card = /^rgba.* 0\)|\/ 0\)/.test(`${background}`) ? undefined : background;
+  const ink = color ?? (card && inkOn(card));
+  return Object.entries({
+    "hill-near": background,
+    "surface card": card,
+    "ink ink-soft": ink,
+    edge: ink && `color-mix(in srgb,${ink} 30%,#0000)`,
+    accent,
+    "accent-text ring": accent ?? ink,
+    "accent-ink": accent && inkOn(accent),
+    "nara-radius": /^[\d.]+px$/.exec(`${theme?.radius}`)?.[0],
+  })
+    .flatMap(([names, value]) =>
+      value ? names.split(" ").map((name) => `--${name}:${value}!important;`) : [],
+    )
+    .join("");
 }
 
 /**
- * Listens for messages from the host page: applies its colour scheme, and calls `wave` on request.
+ * Listens for messages from the host page: applies its colour scheme and its theme, and calls
+ * `wave` on request. The root element has the class `themed` while the website sets the text colour
+ * or the background.
+ *
+ * @param onMessage called after each message
  */
-export const followHostPage = (wave: () => void): void =>
+export function followHostPage(
+  wave: () => void,
+  onMessage?: (action: ToFrame["action"]) => void,
+): void {
+  const sheet = new CSSStyleSheet();
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   addEventListener("message", ({ source, data }: MessageEvent<ToFrame | null>) => {
     if (source !== parent) return;
-    document.documentElement.style.colorScheme = String(data?.colorScheme);
-    if (data?.isWaving === true) wave();
+    const root = document.documentElement;
+    const declarations = themeDeclarations(data?.theme);
+    // Browsers paint an opaque canvas behind an iframe whose scheme differs from its element's.
+    root.style.colorScheme = String(data?.colorScheme);
+    root.classList.toggle("themed", /--(ink|hill-near):/.test(declarations));
+    sheet.replaceSync(`:root{${declarations}}`);
+    if (data?.action === "wave") wave();
+    onMessage?.(data?.action);
   });
+}
+
+/** Returns the host name of the website that embeds an iframe, if the browser reveals it. */
+export const siteOfFrame = ({ document: { referrer } }: Window): string | undefined =>
+  (referrer && new URL(referrer).hostname) || undefined;
 
 /**
  * Posts the status text and the height to the host page. The first message makes the host page

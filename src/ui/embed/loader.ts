@@ -7,13 +7,22 @@
  * |---|---|
  * | `<nara-embed nara="NAME">` | that nara, or an egg if `nara-key` names another |
  * | `<nara-embed village="NAME">` | the website's current visitors as guest naras. The name defaults to the host name |
+ * | `<nara-embed host="NAME">` | the same, around that nara |
  * | only the script | the current visitors, at the position of the script |
+ *
+ * With `look="bare"`, both kinds have a transparent background instead of a landscape.
  */
 
 import { embedPathOf } from "../../shared/embed-paths.ts";
 import { withLanguage } from "../navigation/embedding.ts";
 import type { EmbedNews, NaraEmbedElement } from "./embed-types.ts";
-import { embedTextsIn, type FromFrame, languageForFrame, type ToFrame } from "./host-page.ts";
+import {
+  embedTextsIn,
+  type FromFrame,
+  languageForFrame,
+  type Theme,
+  type ToFrame,
+} from "./host-page.ts";
 
 const script = document.currentScript as HTMLScriptElement;
 /**
@@ -21,29 +30,46 @@ const script = document.currentScript as HTMLScriptElement;
  * embedding page.
  */
 const maxHeight = 1000;
+const defaultHeight = 240;
 /**
  * If the iframe posts no message within this time after loading, it is reloaded. The timeout
  * doubles with each attempt.
  */
 const initialTimeoutMs = 10_000;
 
+/** The properties of the iframe in which the browser resolves the website's theme. */
+const probes = {
+  background: "text-decoration-color",
+  color: "column-rule-color",
+  accent: "text-emphasis-color",
+  radius: "border-top-left-radius",
+};
+
 /**
  * The element's styles. It fills its column, unless the embedding page sets a size. The iframe
  * overlays the fallback content, so revealing the iframe causes no layout shift.
  *
- * The iframe's `color` is never visible, and serves to detect the embedding page's colour scheme:
- * `light-dark()` resolves to black or white, and the transition fires `transitionend` when the
- * scheme changes.
+ * The preferred height is that of a spacer, so that any height from the website wins. For the same
+ * reason, the `min-height` with which a snippet may reserve that space is lifted.
+ *
+ * The iframe's colours are never visible. They resolve the website's theme and its colour scheme
+ * (`caret-color`), and their transition fires `transitionend` when either changes.
  */
 const styles = `
-:host { display: grid; width: 100%; max-width: 100%; min-height: 240px; text-align: center }
-slot, iframe { display: block; grid-area: 1 / 1; min-width: 0 }
-iframe { width: 100%; height: 100%; border: 0; border-radius: 16px; color: light-dark(#000, #fff); transition: color 1ms }
+:host{display:grid;grid-template:minmax(0,1fr)/minmax(0,1fr);width:100%;max-width:100%;text-align:center}
+:host([style*="min-height:240px"]),:host([style*="min-height: 240px"]){min-height:0!important}
+slot,iframe,i{display:block;grid-area:1/1;max-height:100%}
+slot{overflow:clip;overflow-clip-margin:4px}
+::slotted(a){display:block;height:100%;max-width:100%;aspect-ratio:4/3;margin:auto}
+iframe{width:100%;height:0;min-height:100%;border:0;border-radius:var(--nara-radius,16px);caret-color:light-dark(#000,#fff);
+${probes.background}:var(--nara-background);${probes.color}:var(--nara-color);${probes.accent}:var(--nara-accent);
+transition:1ms;transition-property:color,caret-color,${Object.values(probes)}}
 `;
 
 class NaraEmbed extends HTMLElement implements NaraEmbedElement {
-  static readonly observedAttributes = ["nara", "nara-key", "village", "lang"];
+  static readonly observedAttributes = ["nara", "nara-key", "village", "host", "look", "lang"];
   readonly #content = document.createElement("slot");
+  readonly #spacer = document.createElement("i");
   readonly #frame = document.createElement("iframe");
   /**
    * Inserts the iframe once the element is on the screen. `loading="lazy"` loads it several screens
@@ -70,10 +96,12 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     sheet.replaceSync(styles);
     root.adoptedStyleSheets = [sheet];
     for (const event of ["load", "transitionend"]) {
-      this.#frame.addEventListener(event, () => this.#postToFrame(false));
+      this.#frame.addEventListener(event, () => this.#postToFrame());
     }
     this.#frame.addEventListener("load", () => this.#reloadIfUnresponsive());
-    root.append(this.#content);
+    // The iframe learns the website's host name from its referrer, whatever the website's policy.
+    this.#frame.referrerPolicy = "origin";
+    root.append(this.#spacer, this.#content);
   }
 
   connectedCallback(): void {
@@ -93,13 +121,20 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   #load(): void {
     const nara = this.getAttribute("nara");
     const village = this.getAttribute("village") || location.hostname || "file";
+    const key = this.getAttribute("nara-key");
+    const host = nara === null && this.getAttribute("host");
+    const isBare = this.getAttribute("look") === "bare";
+    const query = String(
+      new URLSearchParams({
+        ...(host && { host }),
+        ...(key && { key }),
+        ...(isBare && { look: "bare" }),
+      }),
+    );
     const path =
-      nara === null
+      (nara === null
         ? `village/${encodeURIComponent(village)}`
-        : embedPathOf("frame", {
-            name: nara,
-            key: this.getAttribute("nara-key") ?? undefined,
-          }).slice(1);
+        : embedPathOf("frame", { name: nara }).slice(1)) + (query && `?${query}`);
     // Fall back to the document's language, because `closest` does not cross the boundary of a
     // shadow root.
     const tag = this.closest("[lang]")?.getAttribute("lang") ?? document.documentElement.lang;
@@ -107,6 +142,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     const { href, origin } = new URL(withLanguage(path, language), script.src);
     if (this.#address === href) return;
     this.#address = href;
+    this.#preferHeight(0);
     this.#setVisible(false);
     this.#lazyLoader.disconnect();
     this.#frame.remove();
@@ -145,13 +181,26 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   }
 
   wave(): void {
-    this.#postToFrame(true);
+    this.#postToFrame("wave");
   }
 
-  #postToFrame(isWaving: boolean): void {
-    const { color } = getComputedStyle(this.#frame);
-    const colorScheme = color === "rgb(0, 0, 0)" ? "light" : "dark";
-    const message: ToFrame = { colorScheme, isWaving };
+  /** Sets the height that the element has unless the website fixes one. */
+  #preferHeight(requested: number): void {
+    const hasOwnMinimum = Number.parseFloat(getComputedStyle(this).minHeight) > 0;
+    const height = Math.max(hasOwnMinimum ? 0 : defaultHeight, Math.min(requested, maxHeight));
+    this.#spacer.style.height = `${height}px`;
+  }
+
+  #postToFrame(action?: ToFrame["action"]): void {
+    const style = getComputedStyle(this.#frame);
+    const theme = Object.fromEntries(
+      Object.entries(probes).map(([name, probe]) => [
+        name,
+        style.getPropertyValue(`--nara-${name}`) && style.getPropertyValue(probe),
+      ]),
+    ) as Theme;
+    const colorScheme = style.caretColor === "rgb(0, 0, 0)" ? "light" : "dark";
+    const message: ToFrame = { colorScheme, theme, action };
     this.#frame.contentWindow?.postMessage(message, "*");
   }
 
@@ -160,9 +209,9 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#hasReceivedMessage = true;
     // Send the colour scheme again. The iframe misses the message sent at its `load` event if it is
     // still downloading a translation at that time.
-    this.#postToFrame(false);
+    this.#postToFrame();
     const { height, news } = data as FromFrame;
-    this.#frame.style.minHeight = `${Math.min(height, maxHeight)}px`;
+    this.#preferHeight(height);
     this.#setVisible(true);
     if (news === this.#news) return;
     if (this.#news === "") this.dispatchEvent(new Event("ready"));
