@@ -39,7 +39,6 @@ export type {
 export type { DeviceStore } from "../app/base/app-ports.ts";
 export type { CharacterId } from "../app/base/characters.ts";
 export type { GameResult, Hand } from "../app/base/hands.ts";
-export type { Pats } from "../app/services/friends/contacts.ts";
 export type { FriendGame, MailState } from "../app/services/friends/conversations.ts";
 export type {
   BlockedView,
@@ -50,6 +49,7 @@ export type {
 } from "../app/services/friends/friends-view.ts";
 export type { NaraCard } from "../app/services/friends/mail.ts";
 export type { MailboxState } from "../app/services/friends/mailbox.ts";
+export type { Pats, SitesView } from "../app/services/friends/pats.ts";
 export type { CloutDeed, CloutMoment } from "../app/services/own-clout/clout-history.ts";
 export type { Score } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { RestoreState, SyncState, SyncView } from "../app/services/user-data/device-sync.ts";

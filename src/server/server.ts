@@ -204,7 +204,6 @@ async function startComponents(
     ? await openPushNotifier({ ...shared, publicUrl, send: sendPush })
     : undefined;
   atStop(() => notifier?.stop());
-  const pats = openPatCounter(shared);
   const appearances = createAppearanceLookUps({ ...shared, assignments });
   const recentGuests = openRecentGuests(shared);
   atStop(recentGuests.stop);
@@ -224,7 +223,6 @@ async function startComponents(
     rejectsFriendRequests: options.strangers === "hidden",
     ownerOf: names.ownerOf,
     lookUp: appearances.lookUp,
-    takePats: pats.take,
     notify: notifier?.notify,
     pushHandlers: notifier?.handlers,
   });
@@ -284,7 +282,7 @@ async function startComponents(
     ...shared,
     ...createServerRoutes({
       ...shared,
-      pats,
+      pats: openPatCounter({ ...shared, notify: api.notify }),
       villages,
       removals,
       recentGuests,

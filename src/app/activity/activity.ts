@@ -81,6 +81,8 @@ export type ServiceFacts = Participants &
         /** A pat is a click on the nara by an anonymous visitor of a page that shows it. */
         readonly type: "pats";
         readonly count: number;
+        /** The visitors' website, if the user has listed it. */
+        readonly site?: string | undefined;
         readonly isUnread: boolean;
       }
   );

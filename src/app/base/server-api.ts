@@ -3,8 +3,8 @@
  * through the nara's WebSocket tunnel, whose handshake authenticates the caller, so every method
  * acts on the caller's own data.
  *
- * Each method is declared once here, and both ends validate against its schemas. All methods except
- * `pats.take` are idempotent, so a request whose response was lost can be retried.
+ * Each method is declared once here, and both ends validate against its schemas. All methods
+ * are idempotent, so a request whose response was lost can be retried.
  *
  * Terms:
  * - A mail is an end-to-end encrypted ("sealed") message between friends, such as a letter.
@@ -45,6 +45,11 @@ export const apiLimits = {
   segments: 256,
   /** Maximum number of push subscriptions per user, with LRU eviction. */
   pushDevices: 8,
+  /** Maximum number of sites per nara. It is twice the limit of a single device too. */
+  sites: 20,
+  /** The number of removed sites whose ids the server remembers. */
+  removedSites: 100,
+  patsPerTally: 1e9,
 };
 
 const upTo = <Item extends v.GenericSchema>(maxLength: number, item: Item) =>
@@ -112,6 +117,22 @@ const remotePresenceSchema = v.object({
   trendEmoji: v.string(),
 });
 export type RemotePresence = v.InferOutput<typeof remotePresenceSchema>;
+
+/** A host name, as `parseSite` returns it. */
+export const siteSchema = v.pipe(v.string(), v.regex(/^[\w.:[\]-]{1,253}$/));
+/** The pats from the site with the id `listing`, or all others. `atMs` is the time of the last one. */
+export const tallySchema = v.object({
+  id: tokenSchema,
+  listing: v.optional(tokenSchema),
+  count: wholeNumber(0, apiLimits.patsPerTally),
+  atMs: timeSchema,
+});
+const patsSchema = v.object({
+  sites: upTo(apiLimits.sites, v.object({ id: tokenSchema, site: siteSchema })),
+  /** The ids of sites that are no longer listed. */
+  removed: upTo(apiLimits.removedSites, tokenSchema),
+  tallies: upTo(apiLimits.sites + apiLimits.removedSites + 1, tallySchema),
+});
 
 export const apiMethods = {
   /** Creates the caller's mailbox, or replaces its access lists. */
@@ -192,10 +213,11 @@ export const apiMethods = {
   /** Deletes mail from the caller's mailbox. */
   "mail.acknowledge": { params: v.object({ slots }), result: empty },
   /**
-   * Returns the caller's pat count and resets it. A pat is a tap on the nara's avatar by someone
-   * who views it on a public page or an embedding website.
+   * Merges the caller's list of sites into the server's, and returns that with the tallies of its
+   * pats. A pat is a tap on the nara by someone who views it on a public page or an embedding
+   * website. Without capacity for the list, the result has the earlier one.
    */
-  "pats.take": { params: empty, result: v.number() },
+  "pats.sync": { params: patsSchema, result: patsSchema },
 
   /** Returns the ids of the caller's segments (user-data/replication.ts), and renews their TTL. */
   "sync.list": { params: empty, result: v.array(tokenSchema) },
@@ -340,7 +362,7 @@ export interface ServerApi {
     method: Method,
     params: ApiParams<Method>,
   ): Promise<Result<ApiResult<Method>, ApiError>>;
-  /** Calls `listener` when the server reports new mail. */
+  /** Calls `listener` when the server reports new mail or a pat. */
   onMail(listener: () => void): () => void;
   /** Calls `listener` when the server reports that naras have been deleted, blocked or unblocked. */
   onRemovals(listener: (changed: ChangedFingerprints) => void): () => void;

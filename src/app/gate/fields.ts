@@ -192,6 +192,8 @@ const rules = {
   kind: token,
   answer: token,
 
+  /** Only the user lists sites, so nobody else has written the text. */
+  site: (site) => cleanText(site),
   gemstone: unfolded,
   formerName: unfolded,
   address: unfolded,

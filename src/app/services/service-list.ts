@@ -9,6 +9,7 @@ import { connectivityService } from "./connectivity.ts";
 import { dreamsService } from "./dreams/dreams.ts";
 import { presentsService } from "./dreams/presents.ts";
 import { friendsService } from "./friends/friends.ts";
+import { patsService } from "./friends/pats.ts";
 import { memoryService } from "./memory/memory.ts";
 import { naraCacheService } from "./nara-cache.ts";
 import { notificationsService } from "./notifications.ts";
@@ -42,6 +43,7 @@ export const appServices = [
   preferencesService,
   recoveryKeysService,
   friendsService,
+  patsService,
   dreamsService,
   albumService,
   plantService,

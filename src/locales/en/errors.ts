@@ -78,6 +78,7 @@ export const errors = {
     `You've reached the limit of ${max} friends. Remove one first.`,
   "too-many-invitations": ({ max }: { max: number }) =>
     `You have ${max} pending invitations. Withdraw one first.`,
+  "too-many-sites": ({ max }: { max: number }) => `You can list ${max} sites. Remove one first.`,
   "too-many-blocked": ({ max }: { max: number }) =>
     `You've blocked ${max} naras. Unblock one first.`,
   blocked: "You've blocked this nara. Unblock them first.",

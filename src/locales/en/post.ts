@@ -174,4 +174,6 @@ export const friendNews = {
         : `${common.countInWords(count).replace(/^./, (first) => first.toUpperCase())} visitors patted you`,
     detail: "just passing by",
   }),
+  readers: (count: number, site: string) =>
+    `${count === 1 ? "A reader" : `${count} readers`} of ${site} said hello`,
 };

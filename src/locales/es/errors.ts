@@ -61,6 +61,7 @@ export const errors: typeof english.errors = {
     `Has llegado al límite de ${max} amigos. Quita a alguno primero.`,
   "too-many-invitations": ({ max }) =>
     `Tienes ${max} invitaciones pendientes. Retira alguna primero.`,
+  "too-many-sites": ({ max }) => `Puedes añadir ${max} sitios. Quita uno primero.`,
   "too-many-blocked": ({ max }) => `Has bloqueado a ${max} naras. Desbloquea a uno primero.`,
   blocked: "Has bloqueado a esta persona. Desbloquéala primero.",
   "report-unavailable":

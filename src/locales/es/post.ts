@@ -151,4 +151,6 @@ export const friendNews: typeof english.friendNews = {
     text: count === 1 ? "Una visita te acarició" : `${count} visitas te acariciaron`,
     detail: "al pasar por aquí",
   }),
+  readers: (count, site) =>
+    count === 1 ? `Un lector de ${site} te saludó` : `${count} lectores de ${site} te saludaron`,
 };

@@ -55,7 +55,7 @@ const replayWindow = 256;
  * ends. Background work that outlives the response is charged too.
  */
 export function openApiSession(
-  api: Api,
+  api: Pick<Api, "handle" | "onMail" | "onRemovals">,
   nara: NaraInVillage,
   { clientIp, contain }: Pick<Connection, "clientIp" | "contain">,
   { quota, handlers }: ApiAllowance,

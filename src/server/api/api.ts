@@ -22,7 +22,9 @@ import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Erasures } from "../erasure/erasures.ts";
+import { growthOf } from "../store/capacity.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
+import { mergeDevice, openPatEntries } from "../store/pat-entries.ts";
 import { StoreError } from "../store/store.ts";
 import { type AbuseReportDeps, createAbuseReportHandlers } from "./abuse-reports.ts";
 import {
@@ -54,11 +56,6 @@ export interface ApiDeps
   readonly capabilities: Capabilities;
   readonly erasures: Pick<Erasures, "hasKey" | "erase">;
   readonly removals: Pick<Removals, "find" | "onChange">;
-  /**
-   * Returns and resets the number of pats that the nara with this key has received. A pat is a
-   * click on the nara where a website embeds it.
-   */
-  takePats(key: string): Promise<number>;
   /** Undefined if push notifications are disabled. */
   readonly pushHandlers?: Partial<ApiHandlers> | undefined;
 }
@@ -69,6 +66,8 @@ export interface Api {
   handle(caller: ApiCaller, method: string, params: unknown): Promise<Result<unknown, ApiError>>;
   /** Subscribes to the new-mail notifications for a public key. */
   readonly onMail: MailNotifications["subscribe"];
+  /** Tells a nara, on whichever server it is connected, to look for mail and pats. */
+  readonly notify: MailNotifications["send"];
   readonly onRemovals: Removals["onChange"];
   stop(): void;
 }
@@ -78,6 +77,7 @@ export function createApi(deps: ApiDeps): Api {
   const isSyncEnabled = capabilities.has("sync");
   const notifications = createMailNotifications(deps.bus, deps.clock);
   const { withRegistration, renewRegistration } = createRegistrar(deps);
+  const pats = openPatEntries(deps);
   const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, renewRegistration }),
     ...createDirectoryHandlers(deps),
@@ -86,7 +86,19 @@ export function createApi(deps: ApiDeps): Api {
     ...(isSyncEnabled && createRecoveryHandlers({ ...deps, renewRegistration })),
     "directory.removals": async ({ fingerprints }, { mayRequest }) =>
       mayRequest(limits.cost.lookUp) ? ok(deps.removals.find(fingerprints)) : err("unavailable"),
-    "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),
+    async "pats.sync"(device, caller) {
+      const { result, entry } = await pats.update(
+        caller.key,
+        (stored) => mergeDevice(stored, device),
+        // Pats alone must not register a nara.
+        (write, from, to) =>
+          device.sites.length + device.removed.length > 0
+            ? caller.quota.write("pats", growthOf(from, to), write)
+            : write(),
+      );
+      if (entry.sites.length > 0) renewRegistration(caller);
+      return result === "stored" || result === "full" ? ok(entry) : err("unavailable");
+    },
     async "nara.erase"(_params, { name, key, quota }) {
       // A tunnel can outlast its reservation, and must not erase the name's next owner.
       if (((await deps.ownerOf(name)) ?? key) !== key) return err("invalid");
@@ -120,6 +132,7 @@ export function createApi(deps: ApiDeps): Api {
     handle: async (caller, method, params) =>
       isMethod(method) ? dispatch(caller, method, params) : err("unsupported"),
     onMail: notifications.subscribe,
+    notify: notifications.send,
     onRemovals: deps.removals.onChange,
     stop: notifications.stop,
   };

@@ -41,6 +41,7 @@ const longLivedTables: readonly QuotaTable[] = [
   "segments",
   "recovery",
   "pushSubscriptions",
+  "pats",
 ];
 
 export function createRegistrar(deps: RegistrarDeps): Registrar {

@@ -59,6 +59,8 @@ export const limits = {
     segments: { entries: 1000, bytes: 48 * mb },
     /** Users with push subscriptions. */
     pushSubscriptions: { entries: 300, bytes: mb },
+    /** Lists of the sites on which users show their naras. */
+    pats: { entries: 300, bytes: mb },
     /** Recovery entries: souls that are encrypted with a recovery key. */
     recovery: { entries: 600, bytes: mb },
     /** Tombstones. Each erased nara has two. */

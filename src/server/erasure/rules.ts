@@ -94,7 +94,7 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
     matchesKey: containsKey,
   },
   pushSubscriptions: { own: { label: "push subscriptions", find: byKey }, matchesKey: containsKey },
-  pats: { own: { label: "uncollected pats", find: byKey }, matchesKey: containsKey },
+  pats: { own: { label: "listed sites and counts of pats", find: byKey }, matchesKey: containsKey },
   chaus: { own: { label: "last will", find: amongLastWills }, matchesKey: containsKey },
   guests: { redact: redactGuests },
   backup: { redact: redactBackup },

@@ -63,8 +63,8 @@ export const tables = {
   souls: { name: "souls", ttlMs: 3650 * dayMs, maxEntries: perUser(0.5) },
   /** Leases that decide which server runs the residents of a village. Another server takes over when one expires. */
   leases: { name: "leases", ttlMs: 20 * secondMs, maxEntries: perUser(0.5) },
-  /** The number of uncollected pats of each nara. The TTL runs from the last pat. */
-  pats: { name: "pats", ttlMs: 365 * dayMs, maxEntries: perUser(0.5) },
+  /** The listed sites and the tallies of pats of each nara, up to 24 KB. The TTL runs from the last pat, visit of its user, or reader of a listed site. */
+  pats: { name: "pats", ttlMs: 365 * dayMs, maxEntries: perUser(2) },
   /** Keyed hashes of the client IPs that have patted a nara today, for deduplication. */
   patters: { name: "patters", ttlMs: dayMs, maxEntries: perUser(0.5) },
   /** The persisted state of the first village's residents, in chunks of up to 1 MB. A chunk is deleted when its content is pruned. */

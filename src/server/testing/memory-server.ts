@@ -56,7 +56,6 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     },
     blocklist: emptyBlocklist,
     removals: { find: () => ({ blocked: [], deleted: [] }), onChange: () => () => {} },
-    takePats: async () => 0,
     ...options,
   });
 

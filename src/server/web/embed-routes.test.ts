@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
+import { mergeDevice, openPatEntries, type PatEntry } from "../store/pat-entries.ts";
 import { tables } from "../store/tables.ts";
 import { openPatCounter } from "./embed-routes.ts";
 
@@ -11,37 +12,95 @@ const [ana, ben] = ["203.0.113.7", "198.51.100.9"];
 
 function startCounting() {
   const clock = createVirtualClock();
-  const store = createMemoryStore(clock);
-  const restart = () => openPatCounter({ clock, store, random: createSystemRandom() });
-  return { clock, store, restart, pats: restart() };
+  // Reads omit expired entries, so the periodic sweep would only slow the years down.
+  const store = createMemoryStore({ ...clock, after: () => () => {} });
+  const restart = () =>
+    openPatCounter({ clock, store, random: createSystemRandom(), notify: async () => {} });
+  const sync = async (key: string, device: Partial<PatEntry> = {}) =>
+    (
+      await openPatEntries({ clock, store }).update(key, (entry) =>
+        mergeDevice(entry, { sites: [], removed: [], tallies: [], ...device }),
+      )
+    ).entry;
+  const countOf = async (key: string) =>
+    (await sync(key)).tallies.reduce((sum, { count }) => sum + count, 0);
+  return { clock, store, restart, sync, countOf, pats: restart() };
 }
 
-test("concurrent pats count once per client IP and nara, and are collected once", async () => {
-  const { pats } = startCounting();
-  await Promise.all([ana, ana, ben].map((clientIp) => pats.add("alice", clientIp)));
-  await pats.add("bob", ana);
-  expect(await Promise.all(["alice", "alice", "bob"].map(pats.take))).toEqual([2, 0, 1]);
+const idOf = (number: number): string => String(number).padStart(32, "a");
+const blog = { id: idOf(1), site: "blog.example" };
+
+test("concurrent pats count once per client IP and nara, whatever the site and the server", async () => {
+  const { pats, restart, sync, countOf } = startCounting();
+  await sync("alice", { sites: [blog] });
+  await Promise.all([
+    ...[ana, ana, ben].map((clientIp) => restart().add("alice", clientIp)),
+    pats.add("alice", ana, blog.site),
+    pats.add("bob", ana),
+  ]);
+  expect(await Promise.all(["alice", "alice", "bob"].map(countOf))).toEqual([2, 2, 1]);
 });
 
 test("a client IP can pat again on the next day, but not after a collection or a restart", async () => {
-  const { clock, pats, restart } = startCounting();
+  const { clock, pats, restart, countOf } = startCounting();
   await pats.add("alice", ana);
   const restarted = restart();
-  expect(await restarted.take("alice")).toBe(1);
+  expect(await countOf("alice")).toBe(1);
   await restarted.add("alice", ana);
-  expect(await restarted.take("alice")).toBe(0);
+  expect(await countOf("alice")).toBe(1);
   await clock.advance(86_400_000);
   await restarted.add("alice", ana);
-  expect(await restarted.take("alice")).toBe(1);
+  expect(await countOf("alice")).toBe(2);
+});
+
+test("only listed sites are stored by name, and an entry is bounded whatever arrives", async () => {
+  const { store, pats, sync } = startCounting();
+  const stored = async () => fromUtf8((await store.table(tables.pats).get("alice"))!);
+  const siteOf = (number: number) => `${`${"a".repeat(60)}.`.repeat(4)}n${number}`;
+  for (let number = 0; number < 150; number++) {
+    const sites = [{ id: idOf(number), site: siteOf(number) }];
+    await sync("alice", { sites, removed: number < 20 ? [] : [idOf(number - 20)] });
+    await pats.add("alice", `reader ${number}`, siteOf(number));
+    await pats.add("alice", `stranger ${number}`, `unlisted-${number}.example`);
+  }
+  const { sites, tallies } = await sync("alice", {
+    sites: [{ id: idOf(999), site: "more.example" }],
+  });
+  expect([sites.length, tallies.length]).toEqual([20, 121]);
+  expect(tallies.find(({ listing }) => listing === undefined)?.count).toBe(150);
+  expect(await stored()).not.toMatch(/unlisted|more|n129/);
+  expect((await stored()).length).toBeLessThan(24 * 1024);
+});
+
+test("a site that shows its host keeps the list alive, and other sites do not", async () => {
+  const { clock, pats, sync } = startCounting();
+  await sync("alice", { sites: [blog] });
+  const mostOfTtlMs = 0.7 * tables.pats.ttlMs;
+  for (const site of ["blog.example", "www.blog.example"]) {
+    await clock.advance(mostOfTtlMs);
+    expect(await pats.isHostOf("alice", site)).toBe(true);
+  }
+  await clock.advance(mostOfTtlMs);
+  for (const site of ["other.example", "a.blog.example", "%"])
+    expect(await pats.isHostOf("alice", site)).toBe(false);
+  await clock.advance(mostOfTtlMs);
+  expect(await pats.isHostOf("alice", blog.site)).toBe(false);
+});
+
+test("the count that an earlier release has stored goes on", async () => {
+  const { store, pats, countOf } = startCounting();
+  await store.table(tables.pats).put("alice", utf8("7"));
+  await pats.add("alice", ana);
+  expect(await countOf("alice")).toBe(8);
 });
 
 test("one client IP cannot fill the table, and its limit does not affect others", async () => {
-  const { pats } = startCounting();
+  const { pats, countOf } = startCounting();
   const { pattedNaras } = limits.hosting;
   for (let number = 1; number <= pattedNaras; number++) await pats.add(`nara ${number}`, ana);
   await pats.add("alice", ana);
   await pats.add("alice", ben);
-  expect([await pats.take(`nara ${pattedNaras}`), await pats.take("alice")]).toEqual([1, 1]);
+  expect([await countOf(`nara ${pattedNaras}`), await countOf("alice")]).toEqual([1, 1]);
   const days = tables.pats.ttlMs / tables.patters.ttlMs;
   expect(pattedNaras * days).toBeLessThan(tables.pats.maxEntries(1) / 2);
 });

@@ -1,14 +1,13 @@
 /**
  * The routes for naras that are embedded in other websites (docs/explanation/embedding.md): a
  * stream of updates, and pats. A pat is a friendly click on a nara. The nara's user later sees the
- * number of pats.
+ * number of pats, by site.
  */
 
 import { createHmac } from "node:crypto";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { Hono } from "hono";
 import pLimit from "p-limit";
-import * as v from "valibot";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Random } from "../../nara/base/ports.ts";
@@ -20,7 +19,8 @@ import type { WebRoutes } from "../../relay/web/web-routes.ts";
 import { type EmbedSubject, embedPathOf } from "../../shared/embed-paths.ts";
 import { limits } from "../base/limits.ts";
 import { ignoreStoreError, onStoreError } from "../store/failures.ts";
-import { decodeEntry, type Store, type Table } from "../store/store.ts";
+import { addPat, openPatEntries } from "../store/pat-entries.ts";
+import { compareAndSwap, type Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 
 export interface EmbedDeps {
@@ -36,13 +36,19 @@ const minPollIntervalMs = 1000;
 /**
  * Creates the route `GET /embed/NAME/news`, which streams a nara's state as server-sent events. The
  * data of each event is an `EmbeddedNara`, or null while no resident has met the nara, or
- * if `?key=` names another one. Each is preceded by a `time` event with the server's time in Unix milliseconds.
+ * if `?key=` names another one, or if its owner has not listed `?site=`. Each is preceded by a `time` event with the server's time in Unix milliseconds.
  */
-export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
+export function createEmbedNews(
+  { clock, findNara }: EmbedDeps,
+  pats: Pick<PatCounter, "isHostOf">,
+): WebRoutes {
   /** By the path of their subject. */
   const watchers = new Map<string, Set<Connection>>();
-  const eventAbout = async ({ name, key }: EmbedSubject): Promise<string> =>
-    `data: ${JSON.stringify((await findNara(name, key)) ?? null)}\n\n`;
+  const eventAbout = async ({ name, key, site }: EmbedSubject): Promise<string> => {
+    const nara = await findNara(name, key);
+    const isShown = nara && (site === undefined || (await pats.isHostOf(nara.publicKey, site)));
+    return `data: ${JSON.stringify(isShown ? nara : null)}\n\n`;
+  };
   /** Prepends the server's time, because the client's clock may be wrong. */
   const withTime = (event: string): string =>
     `event: time\ndata: ${msOf(clock.nowNs())}\n\n${event}`;
@@ -68,7 +74,7 @@ export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
     const { response } = env;
     const name = req.param("name");
     if (req.method !== "GET" || !isValidPeerName(name)) return next();
-    const subject = { name, key: req.query("key") };
+    const subject = { name, key: req.query("key"), site: req.query("site") || undefined };
     const path = embedPathOf("news", subject);
     // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
     response.setHeader("access-control-allow-origin", "*");
@@ -102,24 +108,22 @@ export interface PatCounterDeps {
   readonly clock: Pick<Clock, "nowNs">;
   readonly random: Pick<Random, "bytes">;
   readonly store: Store;
+  /** Tells the nara with this key of a new pat, if it is online. */
+  notify(key: string): Promise<unknown>;
 }
 
 /**
- * Counts the pats that naras receive in embeds and on their profiles, until their users collect
- * them through the server API. Each client IP counts once per nara and day, and is stored only as a
- * keyed hash.
+ * Counts the pats that naras receive in embeds and on their profiles (store/pat-entries.ts). Each
+ * client IP counts once per nara and day, whatever the site, and is stored only as a keyed hash.
  *
- * | table | key | value |
- * |---|---|---|
- * | `pats` | a nara's public key | the number of uncollected pats |
- * | `patters` | `secret DAY` | the random HMAC key of that day (UTC) |
- * | `patters` | the hash of a client IP | one hash for each nara that the IP has patted that day |
+ * | key in `patters` | value |
+ * |---|---|
+ * | `secret DAY` | the random HMAC key of that day (UTC) |
+ * | the hash of a client IP | one hash for each nara that the IP has patted that day |
  */
-export function openPatCounter({ clock, random, store }: PatCounterDeps) {
-  const counts = store.table(tables.pats);
+export function openPatCounter({ clock, random, store, notify }: PatCounterDeps) {
+  const entries = openPatEntries({ store, clock });
   const patters = store.table(tables.patters);
-  const countOf = async (key: string): Promise<number> =>
-    decodeEntry(tables.pats, v.number(), await counts.get(key)) ?? 0;
 
   /**
    * Returns today's HMAC key, and creates it if necessary. Returns undefined if it cannot be
@@ -132,35 +136,42 @@ export function openPatCounter({ clock, random, store }: PatCounterDeps) {
   };
 
   /**
-   * Counts a pat, unless the client IP has already patted this nara today, or has reached its daily
-   * limit.
+   * Records that a client IP pats a nara. Returns false if it has already done so today, or has
+   * reached its daily limit.
    */
-  const add = async (key: string, network: string): Promise<void> => {
+  const admit = async (key: string, network: string): Promise<boolean> => {
     const secret = await getDailySecret();
-    if (secret === undefined) return;
+    if (secret === undefined) return false;
     const [ipHash, patHash] = [hashOf(secret, network), hashOf(secret, `${network} ${key}`)];
-    const earlier = (await readText(patters, ipHash))?.split(" ") ?? [];
-    if (earlier.includes(patHash) || earlier.length >= limits.hosting.pattedNaras) return;
-    if ((await patters.put(ipHash, utf8([...earlier, patHash].join(" ")))) !== "stored") return;
-    await counts.put(key, utf8(String((await countOf(key)) + 1)));
+    const stored = await patters.get(ipHash);
+    const earlier = stored ? fromUtf8(stored).split(" ") : [];
+    if (earlier.includes(patHash) || earlier.length >= limits.hosting.pattedNaras) return false;
+    const value = utf8([...earlier, patHash].join(" "));
+    const result = await compareAndSwap(patters, ipHash, stored, value);
+    // A conflict means that the list has grown, so this ends at the daily limit.
+    return result === "exists" ? admit(key, network) : result === "stored";
   };
 
-  /** Returns and resets a nara's count. */
-  const take = async (key: string): Promise<number> => {
-    const count = await countOf(key);
-    return count > 0 && (await counts.delete(key)) ? count : 0;
+  const count = async (key: string, network: string, site?: string): Promise<boolean> => {
+    if (!(await admit(key, network))) return false;
+    const id = Buffer.from(random.bytes(16)).toString("hex");
+    const pat = { id, site, atMs: msOf(clock.nowNs()) };
+    return (await entries.update(key, (entry) => addPat(entry, pat))).result === "stored";
   };
 
-  /** Both operations are read-modify-write, so they must not overlap. */
+  /** The pats on one server take turns, so that they do not conflict with each other. */
   const mutex = pLimit(1);
   return {
-    add: (key: string, network: string) => mutex(() => add(key, network)),
-    take: (key: string) => mutex(() => take(key)),
+    async add(key: string, network: string, site?: string): Promise<void> {
+      if (await mutex(() => count(key, network, site))) await notify(key);
+    },
+    /** Returns whether a nara's owner has listed a site. If so, the list is renewed. */
+    isHostOf: (key: string, site: string): Promise<boolean> => entries.renewIfListed(key, site),
   };
 }
 
 /**
- * Creates the route `POST /embed/NAME/pat`, which responds with 204, or with 404 if no resident has
+ * Creates the route `POST /embed/NAME/pat?site=HOST`, which responds with 204, or with 404 if no resident has
  * met the nara.
  * The response does not wait for the pat to be counted. A repeated pat is handled faster, so the
  * response time would tell a website which naras its visitor has already patted. A pat that
@@ -179,7 +190,7 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
     if (releaseSlot === undefined) return body(null, 429, headers);
     clientIp.chargeUntil(
       pats
-        .add(key, clientIp.network)
+        .add(key, clientIp.network, req.query("site"))
         .catch(ignoreStoreError)
         .catch(boundary.report)
         .then(releaseSlot),
@@ -190,8 +201,3 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
 
 const hashOf = (secret: Uint8Array, text: string): string =>
   createHmac("sha256", secret).update(text).digest("hex").slice(0, 16);
-
-async function readText(table: Table, key: string): Promise<string | undefined> {
-  const bytes = await table.get(key);
-  return bytes && fromUtf8(bytes);
-}

@@ -61,7 +61,7 @@ export function createServerRoutes(
     if (!env.clientIp.mayRequest(limits.cost.lookUp)) return body(null, 429);
     return json(deps.removals.find(fingerprints), 200, { "cache-control": "no-store" });
   });
-  routes.route("/", createEmbedNews(deps));
+  routes.route("/", createEmbedNews(deps, deps.pats));
   routes.route("/", createPatRoute(deps, deps.pats));
   routes.route("/", createRendezvous(deps));
   routes.route("/", createRecoveryRoutes(deps.store, rules));

@@ -139,6 +139,7 @@ const skippedCommands = new Set([
   ...["exportUserData", "importUserData", "importPageCache", "syncNow", "setSyncEnabled"],
   ...["addCookieKey", "addLinkKey", "addPasskey", "closeRecoveryOffer"],
   ...["subscribePush", "renewPush", "unsubscribePush", "setFocused", "setPreferences"],
+  ...["addSite", "removeSite"],
   ...["markRead", "markPatsRead", "markGesturesRead", "answerPostcard", "dismissDream"],
   ...["writeLetter", "sendDream", "greetFriend", "playWithFriend"],
   ...["meetResidents", "openPresent", "growPlant", "beginVisit", "rememberCompany"],

@@ -11,6 +11,7 @@ import { collection } from "../../../src/app/user-data/records.ts";
 import { userDataService } from "../../../src/app/user-data/user-data.ts";
 import { err } from "../../../src/nara/base/result.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
+import { encodeJson } from "../../../src/server/store/store.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import type { MemoryServerOptions } from "../../../src/server/testing/memory-server.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
@@ -78,8 +79,12 @@ async function startFriends(options: MemoryServerOptions = {}) {
 }
 
 test("nothing is uploaded until the user has created some data", async () => {
-  const { open, done, storedBytesOf } = await startServer({ takePats: async () => 1 });
+  const { open, done, storedBytesOf, store, server, during } = await startServer();
   const ana = await open("ana");
+  const key = ana.runtime.me.publicKey;
+  await store.table(tables.pats).put(key, encodeJson(1));
+  await during(server.api.notify(key), 5);
+  expect(ana.view().friends.patCount).toBe(1);
   expect([ana.view().sync.state, await storedBytesOf(ana)]).toEqual(["empty", 0]);
   await done(ana.setPreferences({ nickname: "Ana" }));
   expect(ana.view().sync.state).toBe("synced");

@@ -98,7 +98,7 @@ test("a man in the middle who has relayed the challenge can neither forge nor re
   };
   const { encryptAs, submit } = await openTunnel();
   expect(await submit(1, encryptAs("mallory", { method: "sync.append", params }))).toBe("cancel");
-  const genuine = encryptAs("alice", { method: "pats.take", params: {} });
+  const genuine = encryptAs("alice", { method: "sync.list", params: {} });
   expect(await submit(3, genuine)).toBe("response");
   expect(await submit(5, genuine)).toBe("cancel");
   expect(await (await openTunnel()).submit(1, genuine)).toBe("cancel");

@@ -95,7 +95,7 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
       return ok({ status: 201 });
     },
   });
-  const pats = openPatCounter(deps);
+  const pats = openPatCounter({ ...deps, notify: async () => {} });
   const assignments = { assignedVillageOf: async () => 2 };
   const server = createMemoryServer(clock, {
     ...deps,
@@ -105,7 +105,6 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
       assignments,
       blocklist: { hasNara: () => false },
     }).lookUp,
-    takePats: pats.take,
     notify: notifier.notify,
     pushHandlers: notifier.handlers,
   });
@@ -200,7 +199,10 @@ const requests: { readonly [Method in StoreMethod]: AtLeastOne<ApiParams<Method>
   "invitation.read": [{ name: "bob", ticket }],
   "mail.fetch": [{ skip: [] }],
   "mail.acknowledge": [{ slots: [`${keys.bob} ${letter.id}`, "missing"] }],
-  "pats.take": [{}],
+  "pats.sync": [
+    { sites: [], removed: [], tallies: [] },
+    { sites: [{ id: segment, site: "blog.example" }], removed: [otherSegment], tallies: [] },
+  ],
   "sync.list": [{}],
   "sync.read": [{ id: segment }],
   "sync.append": [

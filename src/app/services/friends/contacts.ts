@@ -82,25 +82,6 @@ export const friendRequests = collection("friend-requests", validItemsOf(invitat
   isAutomatic: true,
 });
 
-/**
- * A pat is an anonymous greeting from someone who views this nara on a shared page or in an embed.
- *
- * @category View
- */
-export interface Pats {
-  /** The latest pats, oldest first. */
-  pats: { atMs: number; count: number; isRead: boolean }[];
-  /** The total number of pats. */
-  patCount: number;
-}
-
-const patsSchema = v.object({
-  pats: v.array(v.object({ atMs: timeSchema, count: v.number(), isRead: v.boolean() })),
-  patCount: v.number(),
-}) satisfies v.GenericSchema<unknown, Pats>;
-/** The received pats, in the single record `all`. */
-export const receivedPats = collection("pats", patsSchema, { isAutomatic: true });
-
 export function findFriend(userData: UserData, key: string): Friend | undefined {
   const friend = userData.get(friendships, key);
   const profile = userData.get(profiles, key);
@@ -172,9 +153,6 @@ export function indexContacts(userData: UserData): Contacts {
     },
   };
 }
-
-export const readPats = (userData: UserData): Pats =>
-  userData.get(receivedPats, "all") ?? { pats: [], patCount: 0 };
 
 /** Returns the key that owns a name on the server, or undefined if the name is free. */
 export async function lookUpOwner(

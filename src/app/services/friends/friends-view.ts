@@ -12,8 +12,6 @@ import {
   listFriends,
   listOpenInvitations,
   listRequests,
-  type Pats,
-  readPats,
 } from "./contacts.ts";
 import {
   type Conversations,
@@ -32,6 +30,7 @@ import type { FriendProfile } from "./current-card.ts";
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 import type { Mailbox, MailboxState } from "./mailbox.ts";
+import { type Pats, readPats } from "./pats.ts";
 
 export type { FriendGame, MailboxState, MailState, NaraCard };
 

@@ -38,8 +38,6 @@ import {
   listFriends,
   maxBlocked,
   profiles,
-  readPats,
-  receivedPats,
 } from "./contacts.ts";
 import {
   type Conversations,
@@ -66,8 +64,6 @@ import { trackRemoteFriends } from "./remote-friends.ts";
  * for a server that has lost its data.
  */
 const pollIntervalMs = 300_000;
-// A pat is an anonymous greeting from someone who views this nara on a shared page.
-const maxRecentPats = 10;
 
 export const friendsService = builtInService({
   name: "friends",
@@ -83,7 +79,6 @@ export const friendsService = builtInService({
     const { cache, feed, gate, presence, sync, userData } = needs;
     const { nara, myCard, conversations, mailbox, outbox } = createMailSender(context, needs);
     const { me, server } = nara;
-    const nowMs = (): number => msOf(nara.clock.nowNs());
     const remoteFriends = trackRemoteFriends(nara, () => updateProfiles());
     const deletions = followDeletedFriends(nara, needs);
     const mailReceiver = createMailReceiver(nara, {
@@ -130,26 +125,11 @@ export const friendsService = builtInService({
     userData.watch(profiles, () => void updateProfiles());
     cache.onChange((name) => cardsByName.has(name) && nara.viewChanged());
 
-    const takePats = async (): Promise<void> => {
-      if (!userData.isPersistent || !(await sync.ensurePulled()) || sync.hasGaps()) return;
-      const taken = await server.request("pats.take", {});
-      if (!taken.ok || taken.value === 0) return;
-      await userData.update((transaction) => {
-        const { pats, patCount } = readPats(userData);
-        transaction.set(receivedPats, "all", {
-          pats: [...pats, { atMs: nowMs(), count: taken.value, isRead: false }].slice(
-            -maxRecentPats,
-          ),
-          patCount: patCount + taken.value,
-        });
-      });
-    };
-
     const poll = (): void => {
       mailbox.invalidate();
       // Fetch before sending. The mailbox may hold delivery receipts, which make it unnecessary to
       // resend those messages.
-      void mailReceiver.fetch().then(outbox.flush).then(takePats);
+      void mailReceiver.fetch().then(outbox.flush);
     };
     const onConnectionChange = (): void => {
       nara.viewChanged();
@@ -295,13 +275,6 @@ function conversationCommands(
       return ok(transaction.set(blockedNaras, key, name));
     });
 
-  const markPatsRead = () =>
-    userData.update((transaction) => {
-      const { pats, patCount } = readPats(userData);
-      const read = pats.map((pat) => ({ ...pat, isRead: true }));
-      if (pats.length > 0) transaction.set(receivedPats, "all", { pats: read, patCount });
-    });
-
   /**
    * Wraps a command so that it runs in a transaction, and fails unless `key` belongs to a friend.
    */
@@ -363,6 +336,5 @@ function conversationCommands(
     removeFriend: command({ takes: [keySchema], ...withFriend(removeFriend) }),
     /** Blocks or unblocks any nara, given its key and name. */
     block: command({ takes: [keySchema, shortText, v.boolean()], sends: false, run: block }),
-    markPatsRead: command({ takes: [], sends: false, run: markPatsRead }),
   };
 }

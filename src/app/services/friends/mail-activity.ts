@@ -10,9 +10,9 @@ export const listMailActivities = (
     const friend = all.find(({ key }) => key === message.key);
     return (friend && fromMail(message, friend, myName)) ?? [];
   }),
-  ...pats.map(({ atMs, count, isRead }): Activity => {
-    const base = { id: `pats ${atMs}`, atMs, actor: myName, isMine: true };
-    return { ...base, type: "pats", count, isUnread: !isRead };
+  ...pats.map(({ id, atMs, count, isRead, site }): Activity => {
+    const base = { id, atMs, actor: myName, isMine: true };
+    return { ...base, type: "pats", count, site, isUnread: !isRead };
   }),
 ];
 

@@ -14,6 +14,7 @@ import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { naraSnippet, villageSnippet, withLanguage } from "../../navigation/embedding.ts";
+import { Sites } from "./sites.tsx";
 import "./embed-sheet.css";
 
 type EmbedKind = "nara" | "village";
@@ -94,6 +95,7 @@ const Choice = (props: { readonly name: string }) => {
         </div>
         <p class="help">{notes().join(" ")}</p>
       </div>
+      {isMine() && <Sites />}
     </>
   );
 };

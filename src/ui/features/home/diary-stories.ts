@@ -270,14 +270,25 @@ function describeActivity(
     case "new-friend":
       return { id: `accept ${subject}`, ...friendNews.accepted(name) };
     case "pats": {
-      const ofDay = onSameDay(activity, all);
-      const count = ofDay.reduce((sum, pats) => sum + pats.count, 0);
+      const { site } = activity;
+      const ofDay = onSameDay(activity, all).filter((pats) => pats.site === site);
       const isUnread = ofDay.some((pats) => pats.isUnread);
-      return { id: `pats ${day}`, ...friendNews.pats(count), isByUser: true, isUnread };
+      const id = `pats ${day} ${site}`;
+      return { id, ...describePats(ofDay, catalogue), isByUser: true, isUnread };
     }
     default:
       return undefined;
   }
+}
+
+/** Sums up pats that all have the same site, or none. */
+export function describePats(
+  pats: readonly ActivityOf<"pats">[],
+  { friendNews }: Catalogue,
+): Pick<Story, "text" | "detail"> {
+  const count = pats.reduce((sum, batch) => sum + batch.count, 0);
+  const site = pats[0]?.site;
+  return site ? { text: friendNews.readers(count, site), detail: "" } : friendNews.pats(count);
 }
 
 /**

@@ -37,14 +37,15 @@ import {
   latestFirst,
 } from "./diary-sections.ts";
 import { buildStories, letterStoryId, type Story, sortByImportance } from "./diary-stories.ts";
-import { closenessOf } from "./missed-news.tsx";
+import { closenessOf, markPatsRead } from "./missed-news.tsx";
 
 /** Album items older than this are left out, to keep the diary short. */
 const maxAlbumItemAgeMs = 7 * dayMs;
 
 export const Diary = () => {
   const texts = useTexts("diary");
-  const { client, names, now, missedIds } = usePage();
+  const page = usePage();
+  const { client, names, now, missedIds } = page;
   const { holder } = useContext(NoticeSlotContext);
   // Omit the gestures, the letter and the challenge that the Home page already shows on cards.
   const all = useStories(() =>
@@ -82,8 +83,7 @@ export const Diary = () => {
   const isInSight = useIsPageInSight();
   markMailRead(() => (isInSight() ? unreadMailOf([...sections().keys()].flatMap(rowsIn)) : []));
   createEffect(() => {
-    const hasNewPats = client.view.activities.some((item) => item.type === "pats" && item.isUnread);
-    if (hasNewPats && isInSight()) void client.request("markPatsRead", []);
+    if (isInSight()) markPatsRead(page, (id) => !missedIds[0]().has(id));
   });
   return (
     <section class="diary" aria-label={texts.title}>

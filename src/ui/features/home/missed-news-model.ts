@@ -1,6 +1,6 @@
 /** Decides what Home shows of the gestures that others have left for the user's nara. */
 
-import type { Gesture } from "../../../app/activity/activity.ts";
+import type { ActivityOf, Gesture } from "../../../app/activity/activity.ts";
 import type { Cut } from "../../base/cut.ts";
 
 /** What one sender has left. */
@@ -46,6 +46,14 @@ export function groupMissed(
     rows: [...rowsOf("friend"), ...shown],
     folded: others.filter((row) => !shown.includes(row)),
   };
+}
+
+/** Groups pats by their site, the latest first. Those without one come last, under "". */
+export function groupPats(pats: readonly ActivityOf<"pats">[]) {
+  const bySite = new Map<string, ActivityOf<"pats">[]>();
+  for (const batch of pats.toSorted((a, b) => +!a.site - +!b.site || b.atMs - a.atMs))
+    bySite.set(batch.site ?? "", [...(bySite.get(batch.site ?? "") ?? []), batch]);
+  return bySite;
 }
 
 /**

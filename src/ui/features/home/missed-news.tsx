@@ -1,6 +1,6 @@
 /**
  * The card with which Home greets a returning user: the teases, waves and stamps that other people
- * have left for the nara, each with a button to answer it.
+ * have left for the nara, each with a button to answer it, and the pats of each site.
  *
  * A gesture is missed if it is unread, and dates from before the user's return. It then stays on the
  * card until the user dismisses that or closes the page, even once it has been marked as read.
@@ -9,6 +9,7 @@
 import { type Accessor, createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import {
   type Activity,
+  type ActivityOf,
   type Gesture,
   isGestureTo,
   maxGestureSenders,
@@ -29,7 +30,14 @@ import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
 import { FoldedReason } from "../moderation/fold.tsx";
-import { type Closeness, groupMissed, type MissedRow, selectShown } from "./missed-news-model.ts";
+import { describePats } from "./diary-stories.ts";
+import {
+  type Closeness,
+  groupMissed,
+  groupPats,
+  type MissedRow,
+  selectShown,
+} from "./missed-news-model.ts";
 
 /** Gestures count as read once the user has had them in sight for this long. */
 const readAfterMs = 10_000;
@@ -57,7 +65,17 @@ const listUnread = (page: PageContext): readonly Gesture[] =>
     ({ mail, atMs }) => mail?.isUnread ?? atMs > page.client.view.gesturesReadUntilMs,
   );
 
-function markMissedMailRead(page: PageContext): void {
+const listPats = ({ client }: PageContext) =>
+  client.view.activities.filter((activity) => activity.type === "pats");
+
+export function markPatsRead(page: PageContext, isShown: (id: string) => boolean): void {
+  const ids = listPats(page).flatMap(({ id, isUnread }) => (isUnread && isShown(id) ? id : []));
+  if (ids.length > 0) void page.client.request("markPatsRead", [ids]);
+}
+
+/** Marks the mail and the pats on the card as read. */
+function markCardRead(page: PageContext): void {
+  markPatsRead(page, (id) => page.missedIds[0]().has(id));
   for (const { friendKey, id } of selectShown(listUnread(page), page.missedIds[0](), true).mail)
     void page.client.request("markRead", [friendKey, [id]]);
 }
@@ -70,9 +88,12 @@ function markShownGestures(isCardShown: Accessor<boolean>): void {
   const shown = createMemo(() =>
     selectShown(isInSight() ? listUnread(page) : [], missedIds(), isCardShown()),
   );
-  // The card may appear for a moment before another notice claims its place, so mail waits too.
-  const isReadingMail = createMemo(() => shown().mail.length > 0);
-  createEffect(() => isReadingMail() && runAfter(readAfterMs, () => markMissedMailRead(page)));
+  // The card may appear for a moment before another notice claims its place, so mail and pats wait too.
+  const hasUnreadPats = () => listPats(page).some((it) => it.isUnread && missedIds().has(it.id));
+  const isReadingCard = createMemo(
+    () => shown().mail.length > 0 || (isInSight() && isCardShown() && hasUnreadPats()),
+  );
+  createEffect(() => isReadingCard() && runAfter(readAfterMs, () => markCardRead(page)));
   const isReading = createMemo(() => shown().hasAllEvents && page.client.view.clout?.isCurrent);
   createEffect(() => isReading() && runAfter(readAfterMs, () => markEventsRead(page)));
 }
@@ -87,10 +108,10 @@ export function trackMissedNews(): void {
   const collected = new Set<string>();
   createEffect(() => {
     const returnedAtMs = Math.max(openedAtMs(), page.absence[0]()?.returnedAtMs ?? 0);
-    const added = listUnread(page)
+    const added = [...listUnread(page), ...listPats(page).filter(({ isUnread }) => isUnread)]
       .filter(({ id, atMs }) => atMs < returnedAtMs && !collected.has(id))
       // Wait until the nara has fetched all its events, or the rows would move under the user's finger.
-      .filter(({ mail }) => mail !== undefined || view.clout?.isCurrent);
+      .filter(({ mail, type }) => mail !== undefined || type === "pats" || view.clout?.isCurrent);
     for (const { id } of added) collected.add(id);
     if (added.length > 0) setMissedIds((ids) => new Set([...ids, ...added.map(({ id }) => id)]));
   });
@@ -116,12 +137,13 @@ export const MissedNews = () => {
     ),
   );
   const senderCount = (): number => groups().rows.length + groups().folded.length;
-  const isShown = useNoticeSlot("news", () => senderCount() > 0);
+  const pats = createMemo(() => groupPats(listPats(page).filter(({ id }) => missedIds().has(id))));
+  const isShown = useNoticeSlot("news", () => senderCount() + pats().size > 0);
   markShownGestures(isShown);
   const [isUnfolded, setUnfolded] = createSignal(false);
   const dismiss = (): void => {
     markEventsRead(page);
-    markMissedMailRead(page);
+    markCardRead(page);
     setMissedIds(new Set<string>());
     document.querySelector("main")?.focus({ preventScroll: true });
   };
@@ -132,7 +154,16 @@ export const MissedNews = () => {
           <h2>{texts.title}</h2>
           <LinkButton onClick={dismiss}>{page.catalogue.notices.dismiss}</LinkButton>
         </header>
-        <MissedRows rows={groups().rows} />
+        <Show when={pats().size > 0}>
+          <ul class="stories">
+            <Rows each={[...pats().keys()]}>
+              {(site) => <PatsRow pats={pats().get(site) ?? []} />}
+            </Rows>
+          </ul>
+        </Show>
+        <Show when={groups().rows.length > 0}>
+          <MissedRows rows={groups().rows} />
+        </Show>
         <Show when={groups().folded.length > 0}>
           <details onToggle={({ currentTarget }) => setUnfolded(currentTarget.open)}>
             <summary>
@@ -163,6 +194,24 @@ const MissedRows = (props: { readonly rows: readonly MissedRow[] }) => {
   );
 };
 
+const PatsRow = (props: { readonly pats: readonly ActivityOf<"pats">[] }) => {
+  const { client, catalogue, now } = usePage();
+  const atMs = (): number => Math.min(now(), props.pats[0]?.atMs ?? 0);
+  return (
+    <li>
+      <Link view="me" class="story">
+        <Face name={client.view.me.name} size={44} />
+        <p>
+          <span>
+            <Prose text={describePats(props.pats, catalogue).text} />{" "}
+            <Time atMs={atMs()}>{catalogue.common.timeAgo(now(), atMs())}</Time>
+          </span>
+        </p>
+      </Link>
+    </li>
+  );
+};
+
 const Row = (props: { readonly row: MissedRow }) => {
   const page = usePage();
   const { client, catalogue, names, now } = page;
@@ -185,7 +234,7 @@ const Row = (props: { readonly row: MissedRow }) => {
   const answer = async (): Promise<void> => {
     if (isAnswered()) return;
     markEventsRead(page);
-    markMissedMailRead(page);
+    markCardRead(page);
     const { id, actor } = lead();
     if (await reply(answerType(), actor, friend())) setAnsweredIds((ids) => new Set([...ids, id]));
   };

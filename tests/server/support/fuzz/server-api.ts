@@ -50,7 +50,11 @@ function examplesOf(m: Mutator, me: Attacker): { [Method in ApiMethod]: () => Ap
     "invitation.read": () => ({ name: m.text(me.name), ticket }),
     "mail.fetch": () => ({ skip: slots() }),
     "mail.acknowledge": () => ({ slots: slots() }),
-    "pats.take": () => ({}),
+    "pats.sync": () => ({
+      sites: [{ id: newId(), site: m.text("blog.example") }],
+      removed: [newId()],
+      tallies: [{ id: newId(), count: 1, atMs: 1 }],
+    }),
     "sync.list": () => ({}),
     "sync.read": () => ({ id: newId() }),
     "sync.append": () => ({ id: newId(), data: m.text("AAAA"), replaces: [newId()] }),
