@@ -10,7 +10,7 @@
  */
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
-import type { Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { isHeardSinceConnecting, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
@@ -69,11 +69,17 @@ export function followVillage(
   const { keyring, mesh } = nara;
   const records = ports.isOnWebsite ? new Map<string, never>() : cache.records;
   let source: "residents" | "device" | "offline" = "device";
+  /** A website village has no mesh, so a chau that is lost in an outage is never made up for. */
+  let hasMissedChaus = false;
   let residents = mesh.bootstrapPeers();
 
   const entryOf = (name: string): NeighbourView | undefined => {
     const [neighbour, record] = [presence.neighbour(name), records.get(name)];
-    if (neighbour !== undefined) return neighbourView(nara, needs, neighbour, record);
+    if (neighbour !== undefined) {
+      const entry = neighbourView(nara, needs, neighbour, record);
+      const mayHaveLeft = hasMissedChaus && !isHeardSinceConnecting(neighbour, nara.plaza.state());
+      return mayHaveLeft && entry.online === "ONLINE" ? { ...entry, online: "MISSING" } : entry;
+    }
     if (record === undefined || source === "residents" || !isPersonalityKnown(record)) return;
     const absent = { ...absentNeighbour, ...record };
     if (record.character === undefined) {
@@ -98,7 +104,12 @@ export function followVillage(
   social.onUserTeased(onChange);
   keyring.onConflict(({ name }) => onChange(name));
   cache.onChange(onChange);
-  nara.plaza.onChange(updateSource);
+  nara.plaza.onChange(() => {
+    updateSource();
+    if (!ports.isOnWebsite) return;
+    hasMissedChaus ||= nara.plaza.state().state !== "open" && presence.neighbours().length > 0;
+    for (const { name } of presence.neighbours()) onChange(name);
+  });
   history.onProgress(updateSource);
   mesh.onChange(() => {
     updateSource();

@@ -99,7 +99,10 @@ export const devices = {
     nothingThere:
       "Your nara didn't arrive. Go back to the website and choose “Keep this nara” again.",
     caution:
-      "Only continue if you chose “Keep this nara” on a website that you trust. Someone who fakes this link could read everything you write. The name stays the same, so that site can still recognise it.",
+      "Only continue if you chose “Keep this nara” on a website that you trust. Someone who fakes this link could read everything you write.",
+    sameName: "The name stays the same, so that site can still recognise it.",
+    backTo: <Part>(website: Part) => ["Back to ", website],
+    befriendHost: <Part>(name: Part) => ["Ask its host, ", name, ", to be friends"],
     accept: (name: ShownName) => `Keep ${name}`,
   },
   signedIn: {

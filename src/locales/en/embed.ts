@@ -80,7 +80,14 @@ export const village = {
   continueInWindow: (name: ShownName) =>
     phrase`Continue in the new window. ${name} will wait here.`,
   guestMoved: (name: ShownName) =>
-    phrase`${name} has moved to its own page, so you have a new nara here.`,
+    phrase`${name} has moved to its own page, and stays with you here.`,
+  welcomeBack: (name: ShownName) => phrase`Welcome back, ${name}!`,
+  keptHome: <Part>(name: Part) => [name, "'s Home"],
+  keptExplanation: <Part>(guest: Part) => [
+    "Only you see that. Others see a stand-in called ",
+    guest,
+    ", so nobody can tell where you read.",
+  ],
   meetGuests: <Part>(website: Part) => ["Meet the readers of ", website, "?"],
   meetExplanation: <Part>(name: Part) => [
     name,

@@ -90,7 +90,10 @@ export const devices: typeof english.devices = {
     title: "Quédate con este nara",
     nothingThere: "Tu nara no ha llegado. Vuelve a la web y elige otra vez «Quedarme este nara».",
     caution:
-      "Continúa solo si fuiste tú quien eligió «Quedarme este nara» en una web de confianza. Quien falsifique este enlace podría leer todo lo que escribas. El nara conservará su nombre, así que esa web podrá reconocerlo.",
+      "Continúa solo si fuiste tú quien eligió «Quedarme este nara» en una web de confianza. Quien falsifique este enlace podría leer todo lo que escribas.",
+    sameName: "El nara conservará su nombre, así que esa web podrá reconocerlo.",
+    backTo: (website) => ["Volver a ", website],
+    befriendHost: (name) => ["Pedir amistad a su anfitrión, ", name],
     accept: (name) => `Quedarme con ${name}`,
   },
   signedIn: {

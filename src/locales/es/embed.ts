@@ -71,8 +71,14 @@ export const village: typeof english.village = {
   keep: "Quedarme este nara",
   bringOwn: "Traer mi nara",
   continueInWindow: (name) => phrase`Continúa en la ventana nueva. ${name} te espera aquí.`,
-  guestMoved: (name) =>
-    phrase`${name} se ha mudado a su propia página, así que aquí tienes un nara nuevo.`,
+  guestMoved: (name) => phrase`${name} se ha mudado a su propia página, y aquí sigue contigo.`,
+  welcomeBack: (name) => phrase`¡Hola de nuevo, ${name}!`,
+  keptHome: (name) => ["Inicio de ", name],
+  keptExplanation: (guest) => [
+    "Eso solo lo ves tú. Los demás ven a un doble llamado ",
+    guest,
+    ", así que nadie sabe qué webs lees.",
+  ],
   meetGuests: (website) => ["¿Quieres conocer a los lectores de ", website, "?"],
   meetExplanation: (name) => [
     name,

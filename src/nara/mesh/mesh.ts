@@ -29,6 +29,7 @@ export interface Mesh {
   bootstrapPeers(): readonly BootstrapPeer[];
   /** See `MeshTransport`. */
   readonly setLastWill: MeshTransport["setLastWill"];
+  readonly isOnWebsite: MeshTransport["isOnWebsite"];
   readonly findOwners: MeshTransport["findOwners"];
   readonly relayStatus: MeshTransport["relayStatus"];
   /** Returns the number of this nara's village on its server; 1 if there is no relay. */
@@ -75,6 +76,7 @@ export function createMesh(deps: MeshDeps): Mesh {
     hints,
     bootstrapPeers: transport.bootstrapPeers ?? (() => []),
     setLastWill: transport.setLastWill,
+    isOnWebsite: transport.isOnWebsite,
     findOwners: transport.findOwners,
     relayStatus: transport.relayStatus,
     village: transport.village ?? (() => 1),

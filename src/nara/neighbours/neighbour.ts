@@ -80,3 +80,9 @@ export const reachableNeighbours = (
   deps: ReachabilityDeps,
   { neighbours }: Pick<Neighbours, "neighbours">,
 ) => neighbours().filter((neighbour) => isOnline(neighbour) && canReach(deps, neighbour.name));
+
+/** Returns whether there has been a sign of a neighbour during the current connection to the plaza. */
+export const isHeardSinceConnecting = (
+  { life }: Pick<Neighbour, "life">,
+  plaza: { readonly state: string; readonly sinceMs?: number },
+): boolean => plaza.state === "open" && life.lastSeenS >= Math.floor((plaza.sinceMs ?? 0) / 1000);

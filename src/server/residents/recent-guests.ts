@@ -2,6 +2,9 @@
  * Remembers the recent guests of each website, so that they can sleep in its village
  * (docs/explanation/embedding.md).
  *
+ * Only a guest as which its reader may return is remembered: not one that has been kept, nor one whose
+ * browser stores nothing.
+ *
  * A website has one entry in the table `guests`. The value is `{ guests }`, from which
  * erasure/rules.ts removes erased naras.
  *
@@ -12,6 +15,7 @@
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
 import { directMail } from "../../app/base/direct-mail.ts";
+import { transientGuest } from "../../app/base/transient-guest.ts";
 import { isRegular } from "../../app/gate/regulars.ts";
 import { type SleepingGuest, sleepingGuestSchema } from "../../app/view/sleeping-guest.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -23,6 +27,7 @@ import type { Warn } from "../../relay/base/context.ts";
 import { minuteMs } from "../../relay/base/limits.ts";
 import { limits } from "../base/limits.ts";
 import { ignoreStoreError } from "../store/failures.ts";
+import { lasts } from "../store/name-row.ts";
 import type { NameRows } from "../store/name-rows.ts";
 import { compareAndSwap, decodeJson, encodeJson, type Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -97,8 +102,8 @@ export function openRecentGuests({
 
   /** A guest that its reader has kept lives in one of the server's own villages from then on. */
   const isAdopted = async ({ name, publicKey }: StoredGuest): Promise<boolean> => {
-    const { key, appearance } = await rows.read(name);
-    return key === publicKey && appearance !== undefined;
+    const row = await rows.read(name);
+    return row.key === publicKey && lasts(row, "registered", "housed", "met", "embedded");
   };
 
   const update = async (key: string, seen: readonly StoredGuest[]): Promise<void> => {
@@ -143,6 +148,7 @@ function describeGuest({ name, status, life }: SeenNara, nowMs: number): StoredG
   // Only the app handles mail. Remembering a nara that its user has brought from there would tell
   // everybody which websites that user reads.
   if (status.extensions?.includes(directMail.kind) !== false) return undefined;
+  if (status.extensions.includes(transientGuest.kind)) return undefined;
   const lastSeenAtMs = isOnline({ life }) ? nowMs : Math.min(nowMs, life.lastSeenS * 1000);
   // A guest can backdate its start, so its age counts from when it is first stored.
   const guest = v.safeParse(guestSchema, { ...status, name, firstSeenAtMs: nowMs, lastSeenAtMs });

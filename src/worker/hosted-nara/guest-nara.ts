@@ -7,6 +7,7 @@
 import { createWebSocketPlaza } from "../../adapters/plaza/mqtt-web-socket.ts";
 import { connectOnWebsite } from "../../adapters/server-connection.ts";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
+import { transientGuestService } from "../../app/base/transient-guest.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { connectivityService } from "../../app/services/connectivity.ts";
 import { gateService } from "../../app/services/gate.ts";
@@ -68,6 +69,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
           withoutServerService,
           eventFilesService(ports.clock, true),
           websiteVillageService(settings.village),
+          ...(deps.values.state() === "working" ? [] : [transientGuestService]),
         ],
       });
       nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());

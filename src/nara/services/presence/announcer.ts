@@ -100,6 +100,12 @@ const minHeyThereIntervalMs = 5000;
 /** Debounces changes of the mesh address, because each hey_there triggers up to ten howdys. */
 const addressDebounceMs = 6000;
 
+/**
+ * After an outage, a website village shows only the naras that it hears again. They reconnect up to
+ * 30 s apart, so each sends heartbeats at these delays.
+ */
+const rollCallDelaysMs = [10_000, 20_000, 30_000];
+
 /** One to two times this delay after its hey_there, a Go nara is listening, and still booting. */
 const goIntroductionMs = 20_000;
 
@@ -196,6 +202,8 @@ export function createAnnouncer(
    */
   const join = (): void => {
     const wasAbsent = heartbeats.haveLapsed() || lastHeyThere === undefined;
+    if (nara.mesh.isOnWebsite && lastHeyThere !== undefined)
+      for (const delayMs of rollCallDelaysMs) nara.after(delayMs, heartbeats.send);
     dispatch({ type: "connected", mustAwaitGoNaras: wasAbsent && hasGoNeighbours(nara) });
   };
 

@@ -21,7 +21,12 @@ import {
 } from "../../life/go-naras.ts";
 import { isLongGone } from "../../life/lives.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
-import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import {
+  hasSentStatus,
+  isHeardSinceConnecting,
+  isOnline,
+  type Neighbour,
+} from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Announcer } from "./announcer.ts";
 import { chooseNeighbours, type Howdy, howdy, namesInHowdy, neighboursThatFit } from "./howdy.ts";
@@ -144,7 +149,12 @@ export function createHowdyResponder(
     if (seq === undefined) return;
     const candidates = replies() === "all" ? [] : neighbourhood.all();
     const nowS = secondsOf(clock.nowNs());
-    const met = candidates.filter(({ life }) => life.online && !isLongGone(life, nowS));
+    const met = candidates
+      .filter(({ life }) => life.online && !isLongGone(life, nowS))
+      // On a website, nobody could tell the newcomer of a chau that was lost in an outage.
+      .filter(
+        (known) => !nara.mesh.isOnWebsite || isHeardSinceConnecting(known, nara.plaza.state()),
+      );
     const shortMemory = nara.settings.memory.mode === "short";
     const choice = { myName: me.name, target, mentioned, shortMemory };
     sendHowdy(target, seq, chooseNeighbours(introducibleAmong(met, nara), choice));

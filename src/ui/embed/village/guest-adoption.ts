@@ -1,64 +1,125 @@
-/** "Keep this nara" in the iframe of a website village (docs/explanation/embedding.md). */
+/**
+ * "Keep this nara" in the iframe of a website village (docs/explanation/embedding.md).
+ *
+ * 1. `keep` encrypts the soul with a one-time code, and uploads it. It opens the app in a new
+ *    window, where the reader confirms. A separate window prevents clickjacking by the website.
+ * 2. The guest keeps running, because the reader may close that window without confirming.
+ * 3. Once the server knows the guest in the app, the iframe stores its public looks, and replaces
+ *    its soul. Reusing that would let anybody see when its owner reads the website.
+ * 4. From then on, the reader sees the kept nara, and everybody else sees the new guest.
+ * 5. Each visit asks the server for the kept nara, without naming the website. If it was deleted, or
+ *    its name has passed on, the iframe forgets it.
+ */
 
-import { createEffect, on, onCleanup } from "solid-js";
-import type { Cancel } from "../../../nara/base/ports.ts";
-import { listen } from "../../base/scoped.ts";
+import { type Accessor, createEffect, createMemo, createSignal, on, onCleanup } from "solid-js";
+import * as v from "valibot";
+import { sleepingGuestSchema } from "../../../app/view/sleeping-guest.ts";
+import { shortKeyOf } from "../../../shared/embed-paths.ts";
+import { listen, runAfter } from "../../base/scoped.ts";
+import { createPageStorage, parseJson } from "../../browser/page-storage.ts";
 import type { CommandFeedback } from "../../components/feedback.tsx";
+import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { newLinkCode, sendSoul } from "../../features/devices/link-code.ts";
 import { subscribeToNara } from "../../navigation/embedding.ts";
-import { linkWithSecret } from "../../navigation/page-address.ts";
+import { openKeepLink } from "../../navigation/keep-link.ts";
 import type { GuestPage } from "./guest-page.ts";
 
-/**
- * Lets the visitor adopt the guest as their nara in the app ("Keep this nara"). Must be called in a
- * component.
- * 1. `keep` encrypts the soul with a one-time code, and uploads it. It opens the app in a new
- *    window, where the visitor confirms. A separate window prevents clickjacking by the website.
- * 2. The guest keeps running in the iframe, because the visitor may close that window without
- *    confirming.
- * 3. The iframe waits until the server reports the guest on the app's plaza. The adoption is then
- *    complete.
- * 4. The iframe creates a new guest. Reusing the adopted nara would let anybody see when its owner
- *    visits the website.
- */
+const { lastSeenAtMs: _, ...looks } = sleepingGuestSchema.entries;
+const keptSchema = v.object({ ...looks, publicKey: v.string() });
+export type KeptNara = v.InferOutput<typeof keptSchema>;
+
+export interface GuestAdoption {
+  /** The nara that the reader has kept in this village. Only the reader may see it. */
+  readonly kept: Accessor<KeptNara | undefined>;
+  /** Starts the adoption. Must be called during a click, or the browser blocks the new window. */
+  keep(): Promise<void>;
+}
+
+/** The new window hides the iframe, which waits this long for the confirmation all the same. */
+const confirmationMs = 600_000;
+
+/** Must be called in a component. */
 export function createGuestAdoption(
   page: GuestPage,
   feedback: CommandFeedback,
-  isRunning: () => boolean,
-) {
-  const { client, flags, catalogue } = page;
-  const texts = catalogue.village;
-  let stopNews: Cancel | undefined;
+  village: string,
+): GuestAdoption {
+  const { client, flags, names } = page;
+  const texts = page.catalogue.village;
+  const [kept, setKept] = createKeptNara(village);
+  const guestKey = createMemo(() =>
+    client.host().status === "running" ? client.view.me.publicKey : undefined,
+  );
+  const keptKey = createMemo(() => kept()?.publicKey);
+  const isVisible = createPageVisibility(document);
+  const [isConfirming, setConfirming] = createSignal(false);
+  createEffect(() => isConfirming() && runAfter(confirmationMs, () => setConfirming(false)));
 
-  const replaceGuest = async (name: string): Promise<void> => {
-    stopFollowing();
-    if (!(await feedback.request("startAnew", [])).ok) return;
-    flags.set("guest-kept", false);
-    feedback.show(texts.guestMoved(page.names.shownName(name)));
-  };
-  const stopFollowing = (): void => stopNews?.();
-  const follow = (): void => {
-    stopFollowing();
-    if (!isRunning() || !flags.has("guest-kept") || document.visibilityState === "hidden") return;
-    const { name, publicKey } = client.view.me;
-    stopNews = subscribeToNara({ name }, (atHome) => {
-      if (atHome?.publicKey === publicKey) void replaceGuest(name);
+  const awaitedKey = createMemo(() =>
+    !kept() && flags.has("guest-kept") && (isVisible() || isConfirming()) ? guestKey() : undefined,
+  );
+  createEffect(
+    on(awaitedKey, (publicKey) => {
+      if (publicKey === undefined) return;
+      const guest = v.safeParse(keptSchema, client.view.me);
+      if (!guest.success) return;
+      const subject = { name: guest.output.name, key: shortKeyOf(publicKey) };
+      onCleanup(subscribeToNara(subject, (atHome) => atHome && setKept(guest.output)));
+    }),
+  );
+
+  // This also completes an adoption that a closed tab has left half done.
+  const hasKeptSoul = createMemo(() => keptKey() !== undefined && keptKey() === guestKey());
+  createEffect(on(hasKeptSoul, (has) => has && void feedback.request("startAnew", [])));
+
+  const earlier = kept();
+  if (earlier !== undefined) {
+    const subject = { name: earlier.name, key: shortKeyOf(earlier.publicKey) };
+    const stop = subscribeToNara(subject, (atHome) => {
+      stop();
+      if (keptKey() !== earlier.publicKey) return;
+      if (atHome === null) setKept(undefined);
+      else if (v.is(keptSchema, atHome)) setKept(v.parse(keptSchema, atHome));
     });
-  };
-  createEffect(on(isRunning, follow));
-  listen(document, "visibilitychange", follow);
-  onCleanup(stopFollowing);
+    onCleanup(stop);
+  }
+
+  createEffect(
+    on(
+      createMemo(() => guestKey() && !hasKeptSoul() && kept()?.name),
+      (name) => {
+        if (name)
+          feedback.show(texts[earlier ? "welcomeBack" : "guestMoved"](names.shownName(name)));
+      },
+    ),
+  );
 
   return {
-    /** Starts the adoption. Must be called during a click, or the browser blocks the new window. */
-    async keep(): Promise<void> {
+    kept,
+    async keep() {
       const code = newLinkCode();
-      window.open(linkWithSecret("keep", code), "_blank", "noopener");
+      openKeepLink(window, code);
       flags.set("guest-kept", true);
-      const sending = sendSoul(page, code);
-      if (!(await feedback.waitFor(sending)).ok) return;
-      feedback.show(texts.continueInWindow(page.names.shownName(client.view.me.name)));
-      follow();
+      setConfirming(true);
+      if ((await feedback.waitFor(sendSoul(page, code))).ok && !kept())
+        feedback.show(texts.continueInWindow(names.shownName(client.view.me.name)));
     },
   };
+}
+
+/** Holds the kept nara for all tabs, or for this page alone if storage is denied. */
+function createKeptNara(village: string) {
+  const storage = createPageStorage(window);
+  const key = `kept-in-${village}`;
+  const read = (): KeptNara | undefined => {
+    const stored = v.safeParse(keptSchema, parseJson(storage.read(key)));
+    return stored.success ? stored.output : undefined;
+  };
+  const [kept, setKept] = createSignal(read());
+  listen(window, "storage", () => setKept(read()));
+  const store = (nara: KeptNara | undefined): void => {
+    storage.write(key, nara && JSON.stringify(nara));
+    setKept(nara);
+  };
+  return [kept, store] as const;
 }

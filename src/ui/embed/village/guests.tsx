@@ -10,6 +10,7 @@ import { createEffect, createMemo, createSignal, type JSX, on, Show } from "soli
 import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
+import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import type { NameResolver, ShownName } from "../../../shared/display-name.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../activity/action-results.ts";
@@ -43,6 +44,8 @@ interface GuestsProps {
    * The feedback to the user's actions. While it has a text, that text replaces the status line.
    */
   readonly feedback: CommandFeedback;
+  /** The nara that the user has kept, which the user sees in place of the guest. */
+  readonly shownAs?: CreatureAppearance | undefined;
   /** Whether the user's nara is shown waving. */
   readonly isWaving?: boolean;
   readonly areOthersHidden?: boolean;
@@ -59,6 +62,7 @@ export const Guests = (props: GuestsProps) => {
   const { shownName } = names;
   const { village: texts, scene, touch, games, common } = catalogue;
   const { me } = client.view;
+  const shownMe = (): CreatureAppearance => props.shownAs ?? me;
   const neighbours = createMemo(() => shown.neighboursIn(client.view));
   /** The selection ends when its nara leaves, falls asleep or wakes up. */
   const [choice, setChoice] = createSignal<{ readonly name: string; readonly isAsleep: boolean }>();
@@ -112,13 +116,14 @@ export const Guests = (props: GuestsProps) => {
     );
   const recentGuests = createQueryWith(client, "listSleepingGuests", () => [], {
     pollIntervalMs: sleepersPollMs,
+    refetchOn: () => shown.companyOf(me.name, neighbours()),
     key: "name",
   });
   const isNarrow = createMediaQuery("(width < 24rem)");
   const sleepers = createMemo((): readonly SleepingGuest[] =>
     shown.selectSleepers(
       (showsOthers() && recentGuests.value()) || [],
-      me.name,
+      [me.name, shownMe().name],
       [...neighbours(), ...drawn()].map(({ name }) => name),
       // Each sleeper makes all naras smaller.
       isNarrow() ? 2 : 3,
@@ -148,7 +153,10 @@ export const Guests = (props: GuestsProps) => {
       setChoice(name === chosenName() ? undefined : { name, isAsleep });
     } else
       feedback.show(
-        touch.withName(shownName(name), touchReaction(touch, me.personality, "pat", pats++)),
+        touch.withName(
+          shownName(shownMe().name),
+          touchReaction(touch, shownMe().personality, "pat", pats++),
+        ),
       );
   };
   /**
@@ -177,7 +185,7 @@ export const Guests = (props: GuestsProps) => {
     if (game !== undefined && player()?.isActing(game.name) && !feedback.hasFailed())
       return game.name === name ? gameResult(games, game, shownName) : sentence();
     if (feedback.text() !== "") return feedback.text();
-    return showsOthers() ? undefined : texts.othersHidden(shownName(me.name));
+    return showsOthers() ? undefined : texts.othersHidden(shownName(shownMe().name));
   };
   const warning = () => listConnectionWarnings(catalogue.notices, client)[0];
   /** Returns the selected nara, unless the status line has something else to say. */
@@ -220,7 +228,7 @@ export const Guests = (props: GuestsProps) => {
           onClick={({ currentTarget }) => tap(name(), isAsleep, currentTarget)}
         >
           <span class="figure" aria-hidden="true">
-            <Creature appearance={naraProps.appearance} asleep={isAsleep} />
+            <Creature appearance={isMe ? shownMe() : naraProps.appearance} asleep={isAsleep} />
             <span
               class="name"
               translate={isMe ? "yes" : "no"}
@@ -230,7 +238,7 @@ export const Guests = (props: GuestsProps) => {
             </span>
           </span>
           <span class="hidden">
-            <Prose text={label(shownName(name()))} />
+            <Prose text={label(shownName(isMe ? shownMe().name : name()))} />
           </span>
         </button>
       </li>

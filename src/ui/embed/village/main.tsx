@@ -25,6 +25,7 @@ import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } fro
 import { createGuestAdoption } from "./guest-adoption.ts";
 import { createGuestPage, type GuestPage } from "./guest-page.ts";
 import { Guests } from "./guests.tsx";
+import { KeepOffer, WhoYouAre } from "./kept-offer.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
 
 /** How long the guest waves after the website has called `wave()`. */
@@ -34,11 +35,11 @@ const waveMs = 4000;
 const Village = (props: { readonly page: GuestPage; readonly name: string }) => {
   const { page } = props;
   const { client, flags } = page;
-  const { shownName } = page.names;
   const { village: texts, common } = page.catalogue;
   const feedback = createFeedbackFor(client);
   const isHere = createMemo(() => client.host().status === "running");
-  const guest = createGuestAdoption(page, feedback, isHere);
+  const adoption = createGuestAdoption(page, feedback, props.name);
+  const shownMe = () => adoption.kept() ?? client.view.me;
   const [isWaving, setWaving] = createSignal(false);
   const [minHeight, setMinHeight] = createSignal(0);
   const [dialogHeight, setDialogHeight] = createSignal(0);
@@ -55,7 +56,7 @@ const Village = (props: { readonly page: GuestPage; readonly name: string }) => 
     postToHostPage(howMany, Math.max(minHeight(), dialogHeight()));
   });
 
-  createEffect(() => isHere() && applyAura(document.documentElement.style, client.view.me.aura));
+  createEffect(() => isHere() && applyAura(document.documentElement.style, shownMe().aura));
   createEffect(() => {
     if (!isHere()) return;
     const parts = main.querySelectorAll(".readers, .stage");
@@ -86,22 +87,17 @@ const Village = (props: { readonly page: GuestPage; readonly name: string }) => 
   return (
     <main ref={main}>
       <Show when={isHere()} fallback={<Absent />}>
-        <div
-          class="scenery"
-          aria-hidden="true"
-          innerHTML={scenerySvg(client.view.me.aura, "auto")}
-        />
+        <div class="scenery" aria-hidden="true" innerHTML={scenerySvg(shownMe().aura, "auto")} />
         <Guests
           page={page}
           feedback={feedback}
+          shownAs={adoption.kept()}
           isWaving={isWaving()}
           areOthersHidden={areOthersHidden()}
           offer={
             // Whoever sees the app's preview already has a nara, which the guest would replace.
             <Show when={props.name !== previewVillage}>
-              <button type="button" disabled={feedback.busy()} onClick={() => void guest.keep()}>
-                {texts.keep}
-              </button>
+              <KeepOffer page={page} adoption={adoption} feedback={feedback} />
             </Show>
           }
         >
@@ -110,10 +106,7 @@ const Village = (props: { readonly page: GuestPage; readonly name: string }) => 
           </button>
         </Guests>
         <dialog ref={dialog} aria-label={texts.whatIsThis} onClose={() => setDialogHeight(0)}>
-          <p>
-            {texts.explanation(<strong translate="no">{shownName(client.view.me.name)}</strong>)}
-          </p>
-          <p>{texts.keepExplanation}</p>
+          <WhoYouAre page={page} adoption={adoption} />
           <form method="dialog">
             <button type="submit" class="primary">
               {common.close}

@@ -76,7 +76,7 @@ test("sleepers fill only the places that no visitor needs", () => {
   const names = ["calm-fox-001", "calm-fox-002", "calm-fox-003", "calm-fox-004", "calm-fox-005"];
   const recent = names.map((name) => ({ ...fox, name }));
   const sleepersBeside = (...present: string[]) =>
-    selectSleepers(recent, "calm-fox-001", present, 3).map(({ name }) => name);
+    selectSleepers(recent, ["calm-fox-001"], present, 3).map(({ name }) => name);
   expect(sleepersBeside("calm-owl", "slow-bear")).toEqual(names.slice(1, 4));
   expect(sleepersBeside("calm-fox-002")).toEqual(names.slice(2, 4));
   expect(sleepersBeside("shy-cat-001", "shy-cat-002", "shy-cat-003", "shy-cat-004")).toEqual([]);

@@ -40,21 +40,34 @@ export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView
 export const guestsFirst = (naras: readonly NeighbourView[]): readonly NeighbourView[] =>
   naras.toSorted((a, b) => Number(isGuest(b.name)) - Number(isGuest(a.name)));
 
+/** From this many other visitors on, no place is left for a sleeper. */
+const maxSleepers = 3;
+
+/**
+ * Returns a value that changes when the recent guests must be fetched again: a guest that leaves may
+ * have been kept, and then does not sleep. A busy village draws no sleepers, and asks for none.
+ */
+export function companyOf(myName: string, neighbours: readonly NeighbourView[]): string {
+  const guests = neighbours.map(({ name }) => name).filter(isGuest);
+  return guests.length < maxSleepers ? [myName, ...guests.sort()].join() : "";
+}
+
 /**
  * Returns the recent guests that are drawn asleep. They only fill the places that no visitor needs.
  *
+ * @param myNames the user's guest, and the nara that the user has kept
  * @param present the names of the other naras that are online or still on the stage
  * @param places sleepers are added until this many other visitors are drawn
  */
 export function selectSleepers(
   recent: readonly SleepingGuest[],
-  myName: string,
+  myNames: readonly string[],
   present: readonly string[],
   places: number,
 ): readonly SleepingGuest[] {
   const guests = new Set(present.filter(isGuest));
   return recent
-    .filter(({ name }) => name !== myName && !guests.has(name))
+    .filter(({ name }) => !myNames.includes(name) && !guests.has(name))
     .slice(0, Math.max(0, places - guests.size));
 }
 

@@ -1,8 +1,9 @@
 /** Home's notices about the connection, a sign-in and failures. They take turns with its offers. */
 
-import { createMemo, For, type ParentProps, Show } from "solid-js";
+import { createMemo, createSignal, For, type ParentProps, Show } from "solid-js";
 import type { InvitationView } from "../../../app/view/view.ts";
 import { createCut } from "../../base/cut.ts";
+import { createLazyComponent } from "../../components/boundary.tsx";
 import {
   isOfflineByChoice,
   listConnectionWarnings,
@@ -70,12 +71,15 @@ export const ConnectionNotice = () => {
 /** Afterwards, a replaced nara can only be brought back in the settings. */
 const undoOfferDurationMs = 600_000;
 
+const WithWayBack = createLazyComponent(() => import("../embedding/way-back.tsx"));
+
 /**
  * Confirms a sign-in, and says whether the nara's data has come with it. For a few minutes, it also
- * offers to bring back the nara that was replaced.
+ * offers to bring back the nara that was replaced. A nara that was kept on a website links back to it,
+ * until the user dismisses that.
  */
 export const SignInNotice = () => {
-  const { client, flags, names, now, lastSignIn } = usePage();
+  const { client, flags, names, now, lastSignIn, pageStorage } = usePage();
   const { view } = client;
   const [anySignIn, setSignIn] = lastSignIn;
   const { signedIn } = useTexts("devices");
@@ -99,14 +103,20 @@ export const SignInNotice = () => {
       return undefined;
     return flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
   };
+  const [dismissedKey, setDismissedKey] = createSignal("");
+  const websiteKey = (): string => `kept-on-${view.me.id}`;
+  const website = () => websiteKey() !== dismissedKey() && pageStorage.read(websiteKey());
+  const hasTurn = useNoticeSlot("sign-in", () => Boolean(signIn() ?? replaced()));
+  const hasWebsiteTurn = useNoticeSlot("website", () => Boolean(website()));
   const dismiss = (): void => {
+    pageStorage.write(setDismissedKey(websiteKey()), undefined);
     const nara = replaced();
     if (nara !== undefined) flags.set(`undo-notice-closed-${nara.replacedAtMs}`, true);
     setSignIn(undefined);
   };
   return (
-    <InNoticeSlot name="sign-in" isDue={Boolean(signIn() ?? replaced())}>
-      <p class="notice">
+    <Show when={hasTurn() || hasWebsiteTurn()}>
+      <div class="notice">
         <Show when={signIn()}>
           {(completed) => <span role="alert">{describeSignIn(completed())} </span>}
         </Show>
@@ -128,9 +138,12 @@ export const SignInNotice = () => {
             );
           }}
         </Show>
+        <Show when={website()} keyed>
+          {(query) => <WithWayBack>{({ WayBack }) => <WayBack query={query} />}</WithWayBack>}
+        </Show>
         <LinkButton onClick={dismiss}>{texts.dismiss}</LinkButton>
-      </p>
-    </InNoticeSlot>
+      </div>
+    </Show>
   );
 };
 

@@ -2,8 +2,8 @@
  * The last step of every sign-in: shows the nara that was found, and asks for confirmation.
  *
  * Any website can open a sign-in link to a nara that it controls, and can give that nara the user's
- * nickname. The prompt therefore asks where the link came from, and says if the nara differs from
- * the one on this device, which the host decides by comparing souls.
+ * nickname. The prompt therefore asks where the link came from, unless the browser attests that. It
+ * also says if the nara differs from the one on this device, which the host decides by comparing souls.
  */
 
 import { onMount, Show } from "solid-js";
@@ -15,6 +15,7 @@ import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { type SignInSource, usePage } from "../../context/page-context.ts";
 import { subscribeToNara } from "../../navigation/embedding.ts";
+import { websiteIn } from "../../navigation/keep-link.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
 import { currentAddress } from "../../navigation/page-address.ts";
 import type { UnwrappedNara } from "../devices/link-code.ts";
@@ -25,6 +26,8 @@ export interface SignInCandidate extends UnwrappedNara {
   readonly userData?: string | undefined;
   /** How many records of a backup file cannot be restored. */
   readonly damage?: CommandResults["readBackup"]["damage"];
+  /** The query of a guest's link, if that is genuine (keep-link.ts). */
+  readonly keepQuery?: string | undefined;
 }
 
 interface ConfirmNaraProps {
@@ -36,13 +39,14 @@ interface ConfirmNaraProps {
 
 export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps) => {
   const page = usePage();
-  const { client, flags, names } = page;
+  const { client, flags, names, pageStorage } = page;
   const { found: texts, adoption } = useTexts("devices");
   const backup = useTexts("backup");
   const [, setLastSignIn] = page.lastSignIn;
   const feedback = createFeedback();
   const prompt = source === "guest" ? adoption : texts;
-  const { soul, name, userData, replaces } = nara;
+  const { soul, name, userData, replaces, keepQuery } = nara;
+  const caution = [keepQuery ? "" : prompt.caution, source === "guest" ? adoption.sameName : ""];
   // Guests have no nicknames, so this one would be forged.
   const nickname = source === "guest" ? undefined : nara.nickname;
   // Beside another nara, an ambiguous nickname is followed by the real name.
@@ -61,6 +65,9 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
     if (source !== "guest") flags.set("introduced", true);
     const address = currentAddress();
     const previousName = client.host().status === "running" ? client.view.me.name : undefined;
+    // Home reads this as soon as the nara appears, which is before the import ends.
+    if (keepQuery && websiteIn(keepQuery).origin)
+      pageStorage.write(`kept-on-${nara.id}`, keepQuery);
     const result = await feedback.request("importSoul", [{ soul, name, userData }]);
     const error = result.ok ? undefined : String(result.error);
     const restored = source === "soul" && !nara.same ? "pending" : undefined;
@@ -84,7 +91,7 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
         <bdi>{names.bareName({ name, nickname })}</bdi> <small>{name}</small>
       </p>
       <p role="status">
-        {nara.same ? texts.same : prompt.caution} {nara.bondValid || backup.brokenBond}
+        {nara.same ? texts.same : caution.join(" ").trim()} {nara.bondValid || backup.brokenBond}
       </p>
       <Show when={nara.damage}>
         {(damage) => (
@@ -116,7 +123,7 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
 
 /**
  * Makes the server remember an adopted guest. The website's embed may ask the server weeks later
- * whether its guest was adopted (embed/village/main.tsx). The server persists only naras that a
+ * whether its guest was adopted (embed/village/guest-adoption.ts). The server persists only naras that a
  * client has requested, so this function subscribes to the nara until the server knows its aura.
  */
 function letServerRemember(name: string): void {

@@ -18,6 +18,7 @@ import { Dialog } from "../../components/layout.tsx";
 import type { ShownResult } from "../../connection/nara-client.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { readGenuineQuery } from "../../navigation/keep-link.ts";
 import { useViews } from "../../navigation/navigation.tsx";
 import { hasSecretInAddress, isKeepAddress } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
@@ -57,7 +58,7 @@ export const SignIn = (props: SignInProps) => {
 
   const search = async (
     status: CommandFeedback,
-    result: Promise<ShownResult<UnwrappedNara>>,
+    result: Promise<ShownResult<SignInCandidate>>,
   ): Promise<void> => {
     const nara = await status.waitFor(result, texts.looking);
     if (nara.ok) setFound(nara.value);
@@ -84,7 +85,14 @@ export const SignIn = (props: SignInProps) => {
   };
   const redeemAddress = (): void => {
     setAwaitingTap(false);
-    void search(feedback, takeSecretFromAddress().then(findBySecret));
+    const keepQuery = isAdoptingGuest
+      ? readGenuineQuery(location.href, document.referrer)
+      : undefined;
+    const result = takeSecretFromAddress().then(findBySecret);
+    void search(
+      feedback,
+      result.then((nara) => (nara.ok ? { ...nara, value: { ...nara.value, keepQuery } } : nara)),
+    );
   };
   /**
    * A link code works once, and link previews and scanners load pages, so the code stays in the URL
