@@ -49,7 +49,7 @@ export type {
 } from "../app/services/friends/friends-view.ts";
 export type { NaraCard } from "../app/services/friends/mail.ts";
 export type { MailboxState } from "../app/services/friends/mailbox.ts";
-export type { Pats, SitesView } from "../app/services/friends/pats.ts";
+export type { Pats } from "../app/services/friends/pats.ts";
 export type { CloutDeed, CloutMoment } from "../app/services/own-clout/clout-history.ts";
 export type { Score } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { RestoreState, SyncState, SyncView } from "../app/services/user-data/device-sync.ts";

@@ -55,6 +55,8 @@ async function useApi(relay: RunningRelay) {
   const subscription = { endpoint: "https://push.example/alice", keys };
   const subscribe = { subscription, timeZone: "UTC", language: "en" };
   await unwrap(first.server.request("push.update", { subscribe, unsubscribe: [] }));
+  const sites = [{ id: "1".repeat(32), site: "blog.example" }];
+  await unwrap(first.server.request("pats.sync", { sites, removed: [], tallies: [] }));
   return { ...first, bob };
 }
 
@@ -79,6 +81,7 @@ test("an erased nara leaves no trace, cannot return, and nobody can claim its na
       "mail",
       "mailboxes",
       "naras",
+      "pats",
       "push-subscriptions",
       "recovery",
       "recovery-index",

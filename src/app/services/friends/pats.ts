@@ -31,11 +31,7 @@ export interface Pats {
   patCount: number;
 }
 
-/**
- * The websites on which the user shows the nara.
- *
- * @category View
- */
+/** The websites on which the user shows the nara. */
 export interface SitesView {
   readonly all: readonly { readonly id: string; readonly site: string }[];
   /**
