@@ -264,7 +264,7 @@ export function delaySubscriptions(plaza: Plaza, wait: () => Promise<unknown>): 
  * relay. A website village has no relay, so its broker stores the last will, and publishes it if
  * the nara disconnects unexpectedly (docs/explanation/browser.md).
  */
-export function connectOnWebsite(plaza: Plaza): ServerConnection {
+export function connectOnWebsite(plaza: Plaza, willTopic = lastWillTopic): ServerConnection {
   let link: PlazaLink | undefined;
   return {
     plaza: {
@@ -277,7 +277,7 @@ export function connectOnWebsite(plaza: Plaza): ServerConnection {
     mesh: {
       ...noRelay,
       isOnWebsite: true,
-      setLastWill: (event = "") => link?.publish(lastWillTopic, utf8(event), 0),
+      setLastWill: (event = "") => link?.publish(willTopic, utf8(event), 0),
     },
   };
 }

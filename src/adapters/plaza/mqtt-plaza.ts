@@ -315,6 +315,8 @@ const networkReasons: Readonly<Record<string, string>> = {
  * chau event, or empty to withdraw the previous one.
  */
 export const lastWillTopic = "chau";
+/** The same for a guest that ends with its page. The broker does not wait for it to reconnect. */
+export const immediateWillTopic = "chau/now";
 
 export const leftReason = "left the plaza";
 /**

@@ -82,7 +82,7 @@ export const village = {
   guestMoved: (name: ShownName) =>
     phrase`${name} has moved to its own page, and stays with you here.`,
   welcomeBack: (name: ShownName) => phrase`Welcome back, ${name}!`,
-  keptHome: <Part>(name: Part) => [name, "'s Home"],
+  keptHome: "Your Home",
   keptExplanation: <Part>(guest: Part) => [
     "Only you see that. Others see a stand-in called ",
     guest,

@@ -73,7 +73,7 @@ export const village: typeof english.village = {
   continueInWindow: (name) => phrase`Continúa en la ventana nueva. ${name} te espera aquí.`,
   guestMoved: (name) => phrase`${name} se ha mudado a su propia página, y aquí sigue contigo.`,
   welcomeBack: (name) => phrase`¡Hola de nuevo, ${name}!`,
-  keptHome: (name) => ["Inicio de ", name],
+  keptHome: "Tu Inicio",
   keptExplanation: (guest) => [
     "Eso solo lo ves tú. Los demás ven a un doble llamado ",
     guest,

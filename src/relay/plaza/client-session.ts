@@ -19,7 +19,11 @@ import type {
   Packet,
 } from "mqtt-packet";
 import { mqttPacket } from "../../adapters/commonjs.ts";
-import { lastWillTopic, noBrokerCode } from "../../adapters/plaza/mqtt-plaza.ts";
+import {
+  immediateWillTopic,
+  lastWillTopic,
+  noBrokerCode,
+} from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaQos } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
@@ -54,7 +58,7 @@ export interface SessionHost extends Pick<Broker, "join"> {
   onConnected(name: string | undefined): void;
   /** Publishes a message, in the order of the calls. The result is an error if it was dropped. */
   publish(topic: string, payload: Buffer, qos: PlazaQos): PublishResult | Promise<PublishResult>;
-  setLastWill(chau: Buffer): void;
+  setLastWill(chau: Buffer, isImmediate: boolean): void;
   /** Returns the messages to replay to a client that subscribes to exactly this filter. */
   recentMessagesOn(filter: string): readonly string[];
   /**
@@ -140,7 +144,8 @@ export function startClientSession(connection: Connection, host: SessionHost): v
     if (qos === 2) return disconnect({ code: "qosNotSupported", reason: "QoS 2 is not supported" });
     const bytes = typeof payload === "string" ? Buffer.from(payload) : payload;
     let result: PublishResult | Promise<PublishResult>;
-    if (topic === lastWillTopic) host.setLastWill(bytes);
+    if (topic === lastWillTopic || topic === immediateWillTopic)
+      host.setLastWill(bytes, topic === immediateWillTopic);
     else if (mayPublish(topic)) result = host.publish(topic, bytes, qos);
     else {
       result = { code: "notAuthorized", reason: "topic not allowed" };

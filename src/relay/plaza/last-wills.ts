@@ -34,7 +34,7 @@ export interface LastWills {
    */
   publishAfter(delayMs: number, text: string, owner?: NaraKey): Promise<void>;
   /** Like `publishAfter` without a delay, but it also works after `flush`. */
-  publishNow(text: string, owner: NaraKey): Promise<void>;
+  publishNow(text: string, owner?: NaraKey): Promise<void>;
   /** Cancels the pending last will of a nara that has authenticated again. */
   cancel(nara: NaraKey): void;
   /**
@@ -134,7 +134,7 @@ export function createLastWills(deps: LastWillsDeps): LastWills {
 
   return {
     publishAfter,
-    async publishNow(text: string, owner: NaraKey): Promise<void> {
+    async publishNow(text: string, owner?: NaraKey): Promise<void> {
       const chau = await verify(text, owner);
       if (chau !== undefined) publish(chau);
     },

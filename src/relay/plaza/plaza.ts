@@ -101,6 +101,8 @@ interface PlazaClient {
   senders: readonly string[];
   /** The chau to publish if the client disappears, as JSON. */
   lastWill: string | undefined;
+  /** Whether it is a guest that ends with its page, so that a reload would count its reader twice. */
+  isTransient?: boolean;
 }
 
 const goingAwayText = "the server is shutting down";
@@ -232,8 +234,9 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
       if (reason !== undefined && outageReason() === undefined)
         warn("plaza", `disconnected ${offender()}: ${reason}`);
       else log({ level: "info", service: "plaza", text: `${label()} disconnected` });
-      if (client.lastWill !== undefined && clientIp.mayRequest(limits.cost.proof))
-        await lastWills.publishAfter(reconnectGraceMs, client.lastWill);
+      if (client.lastWill === undefined || !clientIp.mayRequest(limits.cost.proof)) return;
+      if (client.isTransient && !isStopped) await lastWills.publishNow(client.lastWill);
+      else await lastWills.publishAfter(reconnectGraceMs, client.lastWill);
     });
     startClientSession(connection, {
       join: broker.join,
@@ -273,7 +276,8 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
           return { code: "payloadFormatInvalid", reason: "message is unsafe for Go naras" };
         return publishForClient(topic, payload, qos);
       },
-      setLastWill(chau) {
+      setLastWill(chau, isImmediate) {
+        client.isTransient = isImmediate && audience === "guests";
         // An empty or oversized message withdraws the last will.
         const text = chau.length > maxPresenceEventBytes ? "" : chau.toString();
         client.lastWill = text || undefined;

@@ -4,6 +4,7 @@
  * publishes nothing about the device.
  */
 
+import { immediateWillTopic, lastWillTopic } from "../../adapters/plaza/mqtt-plaza.ts";
 import { createWebSocketPlaza } from "../../adapters/plaza/mqtt-web-socket.ts";
 import { connectOnWebsite } from "../../adapters/server-connection.ts";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
@@ -47,11 +48,13 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
   return {
     publicKeyOf: ({ soul }) => encodeBase64(ports.crypto.keyPair(soul.seed).publicKey),
     create(identity, settings, { earlierLife, onReplaced }) {
+      const isTransient = deps.values.state() !== "working";
       const connection = connectOnWebsite(
         createWebSocketPlaza({
           url: settings.plazaUrl,
           openSocket: (url, protocols) => new WebSocket(url, protocols),
         }),
+        isTransient ? immediateWillTopic : lastWillTopic,
       );
       const { plaza, canReachPeers } = preparePlaza(connection.plaza, deps);
       const nara = createViewableNara({
@@ -69,7 +72,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
           withoutServerService,
           eventFilesService(ports.clock, true),
           websiteVillageService(settings.village),
-          ...(deps.values.state() === "working" ? [] : [transientGuestService]),
+          ...(isTransient ? [transientGuestService] : []),
         ],
       });
       nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());

@@ -1,8 +1,9 @@
 /** "Keep this nara": the reader stays somebody on the website (docs/explanation/embedding.md). */
 import { type Browser, chromium, expect, type Page } from "@playwright/test";
+import { addressOf } from "../../../src/shared/addresses.ts";
 import { chromiumArgs } from "../support/chromium-args.ts";
 import { openSetting } from "../support/devices.ts";
-import { expectOwnName, shortName } from "../support/nara-page.ts";
+import { expectOwnName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
@@ -60,8 +61,7 @@ test("a website greets a kept nara in every tab and shows it to nobody else, unt
   await expect(seenByOther).toBeVisible();
   const home = await keep(page, name);
 
-  const homeLink = (on: Page) =>
-    iframeOn(on).getByRole("link", { name: `${shortName(name)}'s Home` });
+  const homeLink = (on: Page) => iframeOn(on).getByRole("link", { name: "Your Home" });
   for (const open of [page, tab]) {
     await expect(homeLink(open)).toHaveAttribute("href", "/");
     await expect(keepButton(open)).toHaveCount(0);
@@ -104,21 +104,46 @@ test("Home links back to the website until that is dismissed", async () => {
   await expect(back).toHaveCount(0);
 });
 
+test("Home offers to befriend a host who is asleep, once the host has listed the website", async () => {
+  const profile = await browser.newContext();
+  const owner = await profile.newPage();
+  const host = await visitAfterBirth(owner, server.url);
+  embed(`host="${host}"`);
+  const page = await newPage();
+  const home = await keep(page, await visit(page));
+  const ask = home.getByRole("button", { name: /^Ask its host/ });
+  const answer = home.waitForResponse(/\/news\?site=localhost$/);
+  await home.reload();
+  await answer;
+  await expect(home.getByRole("link", { name: /^Back to/ })).toBeVisible();
+  await expect(ask).toHaveCount(0);
+
+  await openView(owner, addressOf("embed", host));
+  await owner.getByLabel("Your sites").fill("localhost");
+  await owner.getByRole("button", { name: "Add site" }).click();
+  await expect(owner.getByText("The server has this list.")).toBeVisible();
+  await owner.goto("about:blank");
+  await home.reload();
+  await expect(ask).toContainText(shortName(host));
+  await home.screenshot({ path: test.info().outputPath("home.png") });
+  await ask.click();
+  await expect(home.getByText("Request sent.")).toBeVisible();
+  await expect(ask).toHaveCount(0);
+  await owner.goto(server.url);
+  await expect(owner.getByRole("button", { name: "Accept" })).toBeVisible();
+});
+
 /** Returns the link that "Keep this nara" would open, with a code that is still unused. */
-async function stealLink(page: Page): Promise<string> {
-  const link = iframeOn(page)
-    .locator("html")
-    .evaluate(
-      () =>
-        new Promise<string>((resolve) => {
-          HTMLAnchorElement.prototype.click = function () {
-            resolve(this.href);
-          };
-          document.querySelector<HTMLElement>("header button")?.click();
-        }),
-    );
-  return link;
-}
+const stealLink = (page: Page): Promise<string> =>
+  keepButton(page).evaluate(
+    (button: HTMLElement) =>
+      new Promise<string>((resolve) => {
+        HTMLAnchorElement.prototype.click = function () {
+          resolve(this.href);
+        };
+        button.click();
+      }),
+  );
 
 test("every other way to the same link keeps the warning", async () => {
   const [forger, page] = [await newPage(), await newPage()];
@@ -180,4 +205,15 @@ test("a website that steers its iframe to a link is that link's referrer", async
   expect((await request).headers().referer).toBe(`${website.url}/`);
   const response = await (await request).response();
   expect(response?.headers()["content-security-policy"]).toContain("frame-ancestors 'none'");
+});
+
+test("where storage is denied, a reload leaves no other reader behind", async ({ page }) => {
+  const observer = await newPage();
+  await visit(observer);
+  const first = await visit(page);
+  const seen = (name: string) => iframeOn(observer).getByRole("button", { name: shortName(name) });
+  await expect(seen(first)).toBeVisible();
+  await expect(seen(await visit(page))).toBeVisible();
+  await expect(iframeOn(observer).getByText("2 readers here")).toBeVisible();
+  await expect(seen(first)).toHaveCount(0);
 });

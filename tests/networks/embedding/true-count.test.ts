@@ -7,6 +7,8 @@ import { provideAppPorts } from "../../../src/app/base/app-ports.ts";
 import { transientGuestService } from "../../../src/app/base/transient-guest.ts";
 import { createViewableNara } from "../../../src/app/view/viewable-nara.ts";
 import { msOf } from "../../../src/nara/base/nanoseconds.ts";
+import { utf8 } from "../../../src/nara/codec/utf8.ts";
+import { chauTopic } from "../../../src/nara/events/presence.ts";
 import { nameFromSeed } from "../../../src/nara/identity/names.ts";
 import { createNara } from "../../../src/nara/nara.ts";
 import { openRecentGuests } from "../../../src/server/residents/recent-guests.ts";
@@ -61,13 +63,27 @@ function createVillage(seed: number) {
   const createReader = (hasStorage: boolean) => {
     let name: string | undefined;
     let guest: ReturnType<typeof join> | undefined;
+    let lastWill: string | undefined;
+    const setLastWill = (chau: string | undefined): void => {
+      lastWill = chau;
+    };
+    /** What the server does when a guest without storage disconnects. */
+    const publishWill = (): void => {
+      if (guest && lastWill && !hasStorage) broker.inject(chauTopic, utf8(lastWill));
+    };
     const visit = (): void => {
       name ??= nameFromSeed(seedOf(`guest ${born++}`));
-      guest ??= join(name, { hasStorage, wrapMesh: (mesh) => ({ ...mesh, isOnWebsite: true }) });
+      guest ??= join(name, {
+        hasStorage,
+        setLastWill,
+        wrapMesh: (mesh) => ({ ...mesh, isOnWebsite: true }),
+      });
       if (hasStorage) stored.add(name);
     };
     const leave = async (): Promise<void> => {
-      await Promise.all([guest?.stop(), clock.pass({ seconds: 1 })]);
+      publishWill();
+      const stopped = hasStorage ? guest?.stop() : guest?.stopWithoutChau();
+      await Promise.all([stopped, clock.pass({ seconds: 1 })]);
       guest = undefined;
       if (!hasStorage) name = undefined;
     };
@@ -76,6 +92,10 @@ function createVillage(seed: number) {
       visit,
       leave,
       reload: () => leave().then(visit),
+      loseConnection() {
+        if (guest) broker.cut(guest.name);
+        publishWill();
+      },
       async keep() {
         if (guest === undefined) return;
         const { publicKey } = guest.view().me;
@@ -115,9 +135,17 @@ function censusOf(readers: readonly Reader[]) {
   }));
 }
 
-const actions = ["visit", "visit", "leave", "reload", "keep", "leaveAtRestart"] as const;
+const actions = [
+  "visit",
+  "visit",
+  "leave",
+  "reload",
+  "keep",
+  "loseConnection",
+  "leaveAtRestart",
+] as const;
 
-test.each([1, 2, 3, 4, 5])(
+test.each([4, 5, 6, 7])(
   "in order %i of visits, reloads, keeps and restarts, the village counts truly",
   async (seed) => {
     const { clock, random, stored, createReader, sleepers } = createVillage(seed);

@@ -34,7 +34,7 @@ import { oldestFirst } from "../../events/sync-event.ts";
 import { goReconnectMs, looksLikeGoNara } from "../../life/go-naras.ts";
 import { isGoAddress } from "../../mesh/wire/protocol.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
-import { hasSentStatus } from "../../neighbours/neighbour.ts";
+import { hasSentStatus, isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
   createHeartbeats,
@@ -50,6 +50,8 @@ import type { OwnState } from "./own-state.ts";
 export interface Announcer extends Pick<NewspaperPublisher, "shareNickname"> {
   /** Handles the hey_there of a nara, which may know nothing about this nara. */
   neighbourArrived(name: string, meshIp: string): void;
+  /** Handles a hey_there with which a running nara has returned from an outage. */
+  neighbourReconnected(): void;
   /** Joins now in gossip mode. In other modes, the nara joins whenever the plaza connects. */
   start(): void;
   /** Says chau, and ignores all later connections. */
@@ -101,10 +103,10 @@ const minHeyThereIntervalMs = 5000;
 const addressDebounceMs = 6000;
 
 /**
- * After an outage, a website village shows only the naras that it hears again. They reconnect up to
- * 30 s apart, so each sends heartbeats at these delays.
+ * After an outage, a page in a website village shows only the naras that it hears again, so each
+ * answers a reconnect with a heartbeat. The delay grows with the village, which bounds their rate.
  */
-const rollCallDelaysMs = [10_000, 20_000, 30_000];
+const rollCallDelayMs = { min: 2000, perNeighbour: 250 };
 
 /** One to two times this delay after its hey_there, a Go nara is listening, and still booting. */
 const goIntroductionMs = 20_000;
@@ -141,6 +143,7 @@ export function createAnnouncer(
   let lastHeyThere: { readonly atMs: number; readonly address: string | undefined } | undefined;
   let cancelAddressChange: Cancel | undefined;
   let omitsChau = false;
+  let isRollCallDue = false;
 
   /** In gossip mode, a nara does not use the plaza, and sends its events only in zines. */
   const gossipsOnly = (): boolean => nara.settings.transport.mode() === "gossip";
@@ -202,8 +205,6 @@ export function createAnnouncer(
    */
   const join = (): void => {
     const wasAbsent = heartbeats.haveLapsed() || lastHeyThere === undefined;
-    if (nara.mesh.isOnWebsite && lastHeyThere !== undefined)
-      for (const delayMs of rollCallDelaysMs) nara.after(delayMs, heartbeats.send);
     dispatch({ type: "connected", mustAwaitGoNaras: wasAbsent && hasGoNeighbours(nara) });
   };
 
@@ -355,6 +356,15 @@ export function createAnnouncer(
       if (newcomers.size === 0)
         nara.after(goIntroductionMs * (1 + random.fraction()), introduceToGo);
       newcomers.add(name);
+    },
+    neighbourReconnected() {
+      if (!nara.mesh.isOnWebsite || isRollCallDue || lastHeyThere === undefined) return;
+      isRollCallDue = true;
+      const { min, perNeighbour } = rollCallDelayMs;
+      nara.after(Math.max(min, perNeighbour * neighbourhood.all().filter(isOnline).length), () => {
+        isRollCallDue = false;
+        heartbeats.send();
+      });
     },
     shareNickname: newspapers.shareNickname,
   };

@@ -14,7 +14,7 @@ import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { KnownAppearance } from "../../base/ports.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
-import { chau, heyThere } from "../../events/presence.ts";
+import { chau, heyThere, isReconnect } from "../../events/presence.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isAbsent, livenessTtlMs } from "../../life/evidence.ts";
@@ -122,6 +122,7 @@ export function handleMessages(
     if (!isLive(event, arrival)) return;
     howdys.reply(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
     announcer.neighbourArrived(from, meshIp);
+    if (isReconnect(event.tsNs)) announcer.neighbourReconnected();
   };
 
   const onChau = (event: SyncEventOf<"chau">, arrival: EventArrival): void => {

@@ -234,7 +234,9 @@ export const Guests = (props: GuestsProps) => {
               translate={isMe ? "yes" : "no"}
               classList={{ person: shown.isGuest(name()) && !isAsleep }}
             >
-              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : shownName(name())}
+              {isMe
+                ? `${props.shownAs ? shownName(props.shownAs.name) : texts.you}${props.isWaving ? " 👋" : ""}`
+                : shownName(name())}
             </span>
           </span>
           <span class="hidden">

@@ -25,11 +25,9 @@ export const KeepOffer = (props: Props & { readonly feedback: CommandFeedback })
         </button>
       }
     >
-      {(kept) => (
-        <a class="button kept-home" href={homeHref} target="_blank" rel="noopener">
-          {texts.keptHome(<bdi translate="no">{page.names.shownName(kept().name)}</bdi>)}
-        </a>
-      )}
+      <a class="button kept-home" href={homeHref} target="_blank" rel="noopener">
+        {texts.keptHome}
+      </a>
     </Show>
   );
 };
