@@ -7,6 +7,7 @@ export interface EmbedSubject {
   readonly key?: string | undefined;
   /** The host name of the website on which the reader is. */
   readonly site?: string | undefined;
+  readonly look?: "bare" | undefined;
 }
 
 /**
@@ -30,8 +31,13 @@ const paths = {
   profile: "/nara/*",
 };
 
-export function embedPathOf(part: keyof typeof paths, { name, key, site }: EmbedSubject): string {
+export function embedPathOf(
+  part: keyof typeof paths,
+  { name, key, site, look }: EmbedSubject,
+): string {
   const path = paths[part].replace("*", () => encodeURIComponent(name));
-  const query = String(new URLSearchParams({ ...(key && { key }), ...(site && { site }) }));
+  const query = String(
+    new URLSearchParams({ ...(key && { key }), ...(site && { site }), ...(look && { look }) }),
+  );
   return query ? `${path}?${query}` : path;
 }

@@ -6,6 +6,7 @@ import type { ViewName } from "../../shared/addresses.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
 import { listOf, type Phrase, phrase, type ShownText } from "../phrase.ts";
+import { buzz } from "./moods.ts";
 
 const smallNumbers = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
@@ -56,7 +57,7 @@ export const common = {
     fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "gregarious"]),
     fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
   ],
-  buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
+  buzz,
   mood: (buzz: string) => `Mood: ${buzz}`,
   /** Describes the trend that a nara follows. `founder` is undefined if the nara started it. */
   trend: (founder: ShownName | undefined): ShownText =>

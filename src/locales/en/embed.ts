@@ -16,6 +16,10 @@ export const frame = {
   noConnection: "No connection.",
   asleep: "asleep",
   visit: "Visit",
+  sayHello: "Say hello",
+  helloSent: "You said hello.",
+  helloLost: "Your hello didn't arrive. Try again.",
+  clout: (points: string) => `clout ${points}, say its village's residents`,
   touch: (name: ShownName) => `Pat ${name}`,
   unnamedTarget: "my friend",
   /** What a sleeping nara says when a visitor pats it, by temperament. */

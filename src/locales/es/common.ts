@@ -2,6 +2,7 @@ import { dayMs, daysBetween, isWholeDay } from "../../app/gate/days.ts";
 import type * as english from "../en/common.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
 import { listOf, phrase } from "../phrase.ts";
+import { buzz } from "./moods.ts";
 
 const smallNumbers = [
   "cero",
@@ -63,12 +64,7 @@ export const common: typeof english.common = {
     ]),
     fifthOf(chill, ["un torbellino", "impaciente", "estable", "apacible", "imperturbable"]),
   ],
-  buzz: {
-    quiet: "en calma",
-    humming: "con chispa",
-    buzzing: "con mucha energía",
-    allAbuzz: "a todo gas",
-  },
+  buzz,
   mood: (buzz) => `Ánimo: ${buzz}`,
   trend: (founder) =>
     founder === undefined ? "ha lanzado una moda" : phrase`copia el estilo de ${founder}`,

@@ -10,6 +10,10 @@ export const frame: typeof english.frame = {
   noConnection: "Sin conexión.",
   asleep: "durmiendo",
   visit: "Visitar",
+  sayHello: "Di hola",
+  helloSent: "Has dicho hola.",
+  helloLost: "Tu saludo no ha llegado. Inténtalo de nuevo.",
+  clout: (points) => `fama ${points}, según los residentes de su aldea`,
   touch: (name) => `Acariciar a ${name}`,
   unnamedTarget: "mi colega",
   stirring: {

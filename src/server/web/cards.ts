@@ -5,6 +5,7 @@
  * |---|---|
  * | `GET /card/NAME.png` | 200 and the picture; 404 and a placeholder if the server does not know what the nara looks like |
  * | `GET /card/NAME.svg` | the same picture as vector graphics, at a twentieth of the size |
+ * | `GET /card/NAME.svg?look=bare` | only the creature and its aura, on a transparent background |
  * | `GET /badge/NAME.svg` | 200 and the badge (badge.ts), or an egg: GitHub's image proxy shows no 404 |
  *
  * With `?key=`, a nara that has another key counts as unknown.
@@ -81,6 +82,7 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
   /** Returns undefined if the format cannot be rendered. */
   const findRenderer = async (format: string): Promise<DrawFile | undefined> => {
     if (format === "badge") return async (nara) => toStaticFile(Buffer.from(badgeSvg(nara)));
+    if (format === "bare") return async (nara) => toStaticFile(Buffer.from(bareSvg(cardOf(nara))));
     if (format === "svg") return async (nara) => toStaticFile(Buffer.from(cardSvg(cardOf(nara))));
     loaded ??= loadCardDrawing().catch(reportLoadError);
     const drawPng = await loaded;
@@ -120,7 +122,8 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
   return routes.on("GET", ["/card/:file", "/badge/:file"], async (context, next) => {
     const { req, env } = context;
     const [, name, type = ""] = /^(.+)\.(png|svg)$/s.exec(req.param("file") ?? "") ?? [];
-    const format = req.path.startsWith("/badge/") ? "badge" : type;
+    const isBare = type === "svg" && req.query("look") === "bare";
+    const format = req.path.startsWith("/badge/") ? "badge" : isBare ? "bare" : type;
     if (name === undefined || (format === "badge" && type !== "svg")) return next();
     const draw = await findRenderer(format);
     if (draw === undefined) return redirectToDefaultPicture();
@@ -201,7 +204,7 @@ type TextStyle = typeof title | typeof caption;
 const maxTextWidth = width - 80;
 
 /**
- * The layout matches the iframe of an embedded nara (public/embed.css), because that iframe
+ * The layout matches the iframe of an embedded nara (src/ui/embed/frame.css), because that iframe
  * replaces the picture once it has loaded.
  */
 const sceneryHeight = 348;
@@ -231,6 +234,9 @@ const estimateWidth = (line: string, size: number): number =>
     (sum, letter) => sum + size * (/[a-ln-vx-z\d .-]/.test(letter) ? 0.58 : 1),
     0,
   );
+
+const bareSvg = ({ appearance = unknownAppearance, isAsleep }: Card): string =>
+  creatureSvg(appearance, { mood: isAsleep ? "asleep" : "awake" });
 
 /** Renders a card as an SVG document. */
 export function cardSvg(card: Card): string {

@@ -4,15 +4,15 @@
  *
  * The iframe is sandboxed with an opaque origin, so it has no worker and no storage. It follows the
  * nara's state through server-sent events, and reports a pat (a visitor's click on the nara) to the
- * server. It sends the embedding page only its height and its status text.
+ * server. It sends the embedding page only its height, its status text and its card.
  */
 
 import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
-import { common as commonEn } from "../../locales/en/common.ts";
 import { frame as frameEn } from "../../locales/en/embed.ts";
-import { common as commonEs } from "../../locales/es/common.ts";
+import { buzz as moodsEn } from "../../locales/en/moods.ts";
 import { frame as frameEs } from "../../locales/es/embed.ts";
-import { buzzLevel } from "../../locales/formats.ts";
+import { buzz as moodsEs } from "../../locales/es/moods.ts";
+import { buzzLevel, formatPoints } from "../../locales/formats.ts";
 import type { ShownText } from "../../locales/phrase.ts";
 import { decodeSubject } from "../../shared/addresses.ts";
 import { unknownAppearance } from "../../shared/creature/drawing.ts";
@@ -27,8 +27,15 @@ import { createStage, writeWords } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
 import { applyAura } from "../naras/apply-aura.ts";
 import { createCreatures } from "../naras/creatures.ts";
+import frameStyles from "./frame.css?inline";
 import { actionDurationMs, playAction, wordsOf } from "./frame-actions.ts";
-import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "./host-page.ts";
+import {
+  type CardContent,
+  followHostPage,
+  languageOfFrame,
+  postToHostPage,
+  siteOfFrame,
+} from "./host-page.ts";
 import { followWhileInView, sendPat } from "./shown-nara.ts";
 
 /** How long the reaction to a pat is shown. */
@@ -45,9 +52,11 @@ const find = <Found extends HTMLElement>(selector: string) =>
   document.querySelector(selector) as Found;
 const language = languageOfFrame(window);
 const texts = { en: frameEn, es: frameEs }[language];
-const moods = { en: commonEn, es: commonEs }[language].buzz;
+const moods = { en: moodsEn, es: moodsEs }[language];
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
-const subject = { name, key: new URLSearchParams(location.search).get("key") ?? undefined };
+const query = new URLSearchParams(location.search);
+const subject = { name, key: query.get("key") ?? undefined };
+const isBare = query.get("look") === "bare";
 const isReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
 const [main, button, body, bubble] = [
   find("main"),
@@ -61,13 +70,38 @@ document.documentElement.lang = language;
 find<HTMLAnchorElement>("a").href = embedPathOf("profile", subject);
 showName(publicName({ name }));
 const styles = new CSSStyleSheet();
-styles.replaceSync(creatureStyles + thingStyles);
+styles.replaceSync(creatureStyles + thingStyles + frameStyles);
 document.adoptedStyleSheets = [styles];
 
 function showName(shown: ShownName): void {
   document.title = shown;
   button.ariaLabel = texts.touch(shown);
   find("h1").textContent = shown;
+}
+
+/**
+ * Selects the richest layout (frame.css) in which nothing is cropped. Returns the height to ask the
+ * website for. That exceeds the element's default only with a large font, so that texts do not shift
+ * the website's layout.
+ */
+function fitLayout(): number {
+  const rem = document.body.offsetHeight;
+  const captionHeightIn = (fit: string): number => {
+    main.dataset.fit = fit;
+    return find("a").offsetHeight;
+  };
+  const fullHeight = captionHeightIn("full") + 8.5 * rem;
+  const isWideEnough = !isBare && innerWidth >= 160;
+  if (isBare) main.dataset.fit = "bare";
+  else if (!isWideEnough || fullHeight > innerHeight) {
+    const hasRoomForName =
+      innerWidth >= 3 * innerHeight
+        ? captionHeightIn("row") <= innerHeight
+        : Math.min(innerWidth, innerHeight) >= 6 * rem &&
+          captionHeightIn("name") <= innerHeight / 3;
+    if (!hasRoomForName) main.dataset.fit = "creature";
+  }
+  return isWideEnough ? Math.min(fullHeight, 15 * rem) : 0;
 }
 
 function createPlayer() {
@@ -84,16 +118,45 @@ function createPlayer() {
   /** Defined while the speech bubble shows a reaction to the visitor instead of `words`. */
   let reactionTimer: number | undefined;
   let touches = 0;
-  let isPatReported = false;
-  /** The status text that was last posted to the embedding page. */
-  let postedNews: string | undefined;
+  let hello: "sending" | "helloSent" | "helloLost" | undefined;
+  /** The status text. Undefined until there is content. */
+  let news: string | undefined;
+  /** It shrinks only with the width or the font size, or each new text would shift the website. */
   let minHeight = 0;
-  observeMinHeight(main, main.children, (height) => {
-    minHeight = height;
+  let posted = "";
+  new ResizeObserver(() => {
+    minHeight = 0;
+    report();
+  }).observe(document.body);
+  addEventListener("resize", report);
+
+  function cardContent(): CardContent {
+    const style = getComputedStyle(document.documentElement);
+    const tokens = ["card", "edge", "ink", "ink-soft", "accent", "accent-ink"];
+    return {
+      language,
+      name: document.title,
+      state: find("#mood").textContent,
+      clout: latest?.clout === undefined ? "" : texts.clout(formatPoints(latest.clout)),
+      words: hello === "helloSent" || hello === "helloLost" ? texts[hello] : String(words),
+      hello: latest === null ? "" : texts.sayHello,
+      visit: find("#visit").textContent,
+      colours: tokens.map((token) => [token, style.getPropertyValue(`--${token}`)]),
+    };
+  }
+
+  /** Lays the content out, and tells the embedding page what has changed. */
+  function report(): void {
     // The first message makes the embedding page replace its fallback image with this iframe, so
     // post nothing before there is content.
-    if (postedNews !== undefined) postToHostPage(postedNews, minHeight);
-  });
+    if (news === undefined) return;
+    minHeight = Math.max(minHeight, fitLayout());
+    const card = main.dataset.fit === "full" ? undefined : cardContent();
+    // The embedding page answers each message, so repeating one would never end.
+    const message = JSON.stringify([news, minHeight, card]);
+    if (message !== posted) postToHostPage(news, minHeight, card);
+    posted = message;
+  }
 
   /**
    * Renders the latest state. Updates that arrive during an animation are coalesced, and rendered
@@ -118,8 +181,8 @@ function createPlayer() {
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = isConnected ? mood : texts.noConnection;
     find("#visit").textContent = latest === null ? "" : texts.visit;
-    postedNews = String(words) || mood;
-    postToHostPage(postedNews, minHeight);
+    news = String(words) || mood;
+    report();
     if (isNew) play(last.action);
   }
 
@@ -134,7 +197,13 @@ function createPlayer() {
       creatures,
       body: () => body,
     });
-    playAction(stage, body, action, temperOf(latest.personality));
+    // Without a landscape, there is no edge behind which the nara could leave.
+    playAction(
+      stage,
+      body,
+      isBare && action === "chau" ? "wave" : action,
+      temperOf(latest.personality),
+    );
     setTimeout(() => {
       stage.end();
       isPlaying = false;
@@ -166,12 +235,18 @@ function createPlayer() {
    * after one has succeeded.
    */
   async function reportPat(): Promise<void> {
-    if (isPatReported) return;
-    isPatReported = true;
-    isPatReported = await sendPat(subject);
+    if (hello === "sending" || hello === "helloSent") return;
+    hello = "sending";
+    report();
+    const hasArrived = await sendPat({ ...subject, site: siteOfFrame(window) });
+    hello = hasArrived ? "helloSent" : "helloLost";
+    if (!hasArrived) react(texts.helloLost);
+    report();
   }
 
   return {
+    report,
+    touch,
     pat(): void {
       touch();
       if (latest === null) return;
@@ -187,7 +262,7 @@ function createPlayer() {
     },
     showLost(): void {
       isConnected = false;
-      if (postedNews !== undefined) showLatest();
+      if (news !== undefined) showLatest();
     },
     show(nara: EmbeddedNara | null, nowMs: number): void {
       receivedAtMs = nowMs;
@@ -203,7 +278,12 @@ function createPlayer() {
 }
 
 const player = createPlayer();
-followHostPage(player.wave);
+followHostPage(player.wave, (action) => {
+  if (action === "touch") player.touch();
+  if (action === "hello") player.pat();
+  // The theme may have changed the card's colours.
+  player.report();
+});
 button.addEventListener("pointerenter", ({ pointerType }) => {
   if (pointerType !== "touch") player.pointAt();
 });

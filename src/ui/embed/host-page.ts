@@ -15,6 +15,15 @@ export interface FromFrame {
   readonly height: number;
   /** The status text (`EmbedNews.text`), or "" if there is none yet. */
   readonly news: string;
+  /** Defined if the iframe is bare, or has no room for its texts. */
+  readonly card?: CardContent | undefined;
+}
+
+/** The texts of the card that the host page shows beside the iframe (card.ts). "" omits a part. */
+export interface CardContent
+  extends Readonly<Record<"name" | "state" | "clout" | "words" | "hello" | "visit", string>> {
+  readonly language: Language;
+  readonly colours: readonly (readonly [token: string, colour: string])[];
 }
 
 /** The computed values of the element's `--nara-*` properties, or "" for those that are not set. */
@@ -92,8 +101,8 @@ export const siteOfFrame = ({ document: { referrer } }: Window): string | undefi
  * Posts the status text and the height to the host page. The first message makes the host page
  * reveal the iframe.
  */
-export const postToHostPage = (news: string, height: number): void => {
-  const message: FromFrame = { height, news };
+export const postToHostPage = (news: string, height: number, card?: CardContent): void => {
+  const message: FromFrame = { height, news, card };
   parent.postMessage(message, "*");
 };
 

@@ -15,8 +15,10 @@
 
 import { embedPathOf } from "../../shared/embed-paths.ts";
 import { withLanguage } from "../navigation/embedding.ts";
+import { cardStyles, createCard } from "./card.ts";
 import type { EmbedNews, NaraEmbedElement } from "./embed-types.ts";
 import {
+  type CardContent,
   embedTextsIn,
   type FromFrame,
   languageForFrame,
@@ -59,12 +61,13 @@ const styles = `
 :host{display:grid;grid-template:minmax(0,1fr)/minmax(0,1fr);width:100%;max-width:100%;text-align:center}
 :host([style*="min-height:240px"]),:host([style*="min-height: 240px"]){min-height:0!important}
 slot,iframe,i{display:block;grid-area:1/1;max-height:100%}
-slot{overflow:clip;overflow-clip-margin:4px}
-::slotted(a){display:block;height:100%;max-width:100%;aspect-ratio:4/3;margin:auto}
+slot{overflow:clip;overflow-clip-margin:4px;pointer-events:auto}
+.cramped::slotted(a){display:block;height:100%;max-width:100%;aspect-ratio:4/3;margin:auto}
 iframe{width:100%;height:0;min-height:100%;border:0;border-radius:var(--nara-radius,16px);caret-color:light-dark(#000,#fff);
 ${probes.background}:var(--nara-background);${probes.color}:var(--nara-color);${probes.accent}:var(--nara-accent);
 transition:1ms;transition-property:color,caret-color,${Object.values(probes)}}
-`;
+:host([look=bare][nara]){pointer-events:none}
+${cardStyles}`;
 
 class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   static readonly observedAttributes = ["nara", "nara-key", "village", "host", "look", "lang"];
@@ -78,8 +81,13 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   readonly #lazyLoader = new IntersectionObserver((entries) => {
     if (!entries.at(-1)?.isIntersecting) return;
     this.#lazyLoader.disconnect();
+    // The picture of a snippet may be unable to shrink to the element's height by itself.
+    const { classList, scrollHeight, clientHeight } = this.#content;
+    if (scrollHeight > clientHeight) classList.add("cramped");
     this.#content.after(this.#frame);
   });
+  readonly #card = createCard(this, (action) => this.#postToFrame(action));
+  #profileUrl = "";
   #address: string | undefined;
   #frameOrigin: string | undefined;
   #news = "";
@@ -101,7 +109,8 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#frame.addEventListener("load", () => this.#reloadIfUnresponsive());
     // The iframe learns the website's host name from its referrer, whatever the website's policy.
     this.#frame.referrerPolicy = "origin";
-    root.append(this.#spacer, this.#content);
+    this.#card.show(undefined, "");
+    root.append(this.#spacer, this.#content, ...this.#card.elements);
   }
 
   connectedCallback(): void {
@@ -112,6 +121,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   disconnectedCallback(): void {
     removeEventListener("message", this.#receive);
     clearTimeout(this.#retryTimer);
+    this.#card.show(undefined, "");
   }
 
   attributeChangedCallback(): void {
@@ -142,6 +152,8 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     const { href, origin } = new URL(withLanguage(path, language), script.src);
     if (this.#address === href) return;
     this.#address = href;
+    const subject = { name: nara ?? (host || ""), key: key ?? undefined };
+    this.#profileUrl = origin + embedPathOf("profile", subject);
     this.#preferHeight(0);
     this.#setVisible(false);
     this.#lazyLoader.disconnect();
@@ -167,8 +179,9 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
    */
   #reloadIfUnresponsive(): void {
     clearTimeout(this.#retryTimer);
+    if (this.#hasReceivedMessage) return;
     this.#retryTimer = window.setTimeout(() => {
-      if (this.#hasReceivedMessage || !this.#frame.isConnected) return;
+      if (!this.#frame.isConnected) return;
       this.#timeoutMs *= 2;
       // Add a cache-busting parameter, because the browser may have cached a bad response for the
       // previous URL.
@@ -207,23 +220,25 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   readonly #receive = ({ source, origin, data }: MessageEvent): void => {
     if (source !== this.#frame.contentWindow || origin !== this.#frameOrigin) return;
     this.#hasReceivedMessage = true;
+    clearTimeout(this.#retryTimer);
     // Send the colour scheme again. The iframe misses the message sent at its `load` event if it is
     // still downloading a translation at that time.
     this.#postToFrame();
-    const { height, news } = data as FromFrame;
+    const { height, news, card } = data as FromFrame;
     this.#preferHeight(height);
-    this.#setVisible(true);
+    this.#setVisible(true, card);
     if (news === this.#news) return;
     if (this.#news === "") this.dispatchEvent(new Event("ready"));
     this.#news = news;
     this.dispatchEvent(new CustomEvent<EmbedNews>("news", { detail: { text: news } }));
   };
 
-  #setVisible(isFrameVisible: boolean): void {
+  #setVisible(isFrameVisible: boolean, card?: CardContent): void {
     // Hide the iframe with opacity, because browsers suspend rendering in an iframe with
     // `visibility: hidden`.
     this.#frame.style.opacity = isFrameVisible ? "1" : "0";
-    this.#frame.inert = !isFrameVisible;
+    this.#frame.inert = !isFrameVisible || card !== undefined;
+    this.#card.show(card, this.#profileUrl);
     this.#content.style.visibility = isFrameVisible ? "hidden" : "visible";
   }
 }

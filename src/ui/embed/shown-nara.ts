@@ -42,9 +42,15 @@ export function followWhileInView(
   update();
 }
 
+const patTimeoutMs = 10_000;
+
 /** Reports a pat to the server, and returns whether the server has accepted it. */
 export const sendPat = (subject: EmbedSubject): Promise<boolean> =>
-  fetch(embedPathOf("pat", subject), { method: "POST", keepalive: true }).then(
+  fetch(embedPathOf("pat", subject), {
+    method: "POST",
+    keepalive: true,
+    signal: AbortSignal.timeout(patTimeoutMs),
+  }).then(
     ({ ok }) => ok,
     () => false,
   );

@@ -153,11 +153,12 @@ export function createCreatures(
       if (isIntersecting && creature !== undefined) visible.set(target, creature);
       else visible.delete(target);
     }
+    beatWhileSeen();
   });
 
   let beat = 0;
-  page.setInterval(() => {
-    if (page.document.hidden || reducedMotion.matches) return;
+  const moveOnBeat = (): void => {
+    if (reducedMotion.matches) return;
     const moving = [...visible].flatMap(([element, creature]) =>
       element.clientWidth < blinksFromPx ? [] : creature,
     );
@@ -172,7 +173,17 @@ export function createCreatures(
     page.setTimeout(() => {
       for (const creature of blinking) creature.setEyesShut(false);
     }, blinkMs);
-  }, beatMs);
+  };
+  let beatTimer: number | undefined;
+  const beatWhileSeen = (): void => {
+    if (visible.size > 0 && !page.document.hidden) {
+      beatTimer ??= page.setInterval(moveOnBeat, beatMs);
+    } else {
+      page.clearInterval(beatTimer);
+      beatTimer = undefined;
+    }
+  };
+  page.document.addEventListener("visibilitychange", beatWhileSeen);
 
   const watchPointer = ({ clientX: x, clientY: y }: PointerEvent): void => {
     if (reducedMotion.matches) return;

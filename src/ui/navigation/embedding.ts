@@ -16,33 +16,77 @@ import { escapeHtml } from "../../shared/escape-html.ts";
 export const withLanguage = (address: string, language: Language): string =>
   `${address}#${language}`;
 
-/** Reserves the element's space until the script has loaded, which prevents a layout shift. */
-const placeholderStyle = "display:grid;min-height:240px;text-align:center";
+/** How an embed is drawn. `corner` is bare, and stays in a corner of the window. */
+export type EmbedLook = "landscape" | "bare" | "corner";
 
 /**
- * Returns the HTML snippet that embeds one nara. Browsers load the small SVG as its fallback, and
- * feed readers that lack `<picture>` load the PNG.
+ * The inline styles reserve the element's space until the script has loaded, which prevents a layout
+ * shift. Unlike a `min-height`, the row gives way to a height that the website sets.
+ */
+const columnStyle = "display:grid;grid-auto-rows:minmax(0,240px);text-align:center";
+const bareStyle = "display:grid;width:120px;height:120px";
+const styleOf: Readonly<Record<EmbedLook, string>> = {
+  landscape: columnStyle,
+  bare: bareStyle,
+  corner: `${bareStyle};position:fixed;right:8px;bottom:8px;z-index:100`,
+};
+const pictureStyle = "max-width:100%;max-height:100%;object-fit:contain;vertical-align:bottom";
+
+const attributesOf = (attributes: Readonly<Record<string, string | undefined>>): string =>
+  Object.entries(attributes)
+    .map(([name, value]) => (value ? ` ${name}="${escapeHtml(value)}"` : ""))
+    .join("");
+
+/**
+ * Returns the HTML snippet that embeds one nara, with its picture as the fallback. For a landscape,
+ * browsers load the small SVG, and feed readers that lack `<picture>` load the PNG.
  *
  * @param nara its name is untrusted, because it may come from the URL. It is escaped here
  * @param origin the origin of the server
  * @param label the text alternative of the picture
  */
-export const naraSnippet = (nara: EmbedSubject, origin: string, label = nara.name): string => {
-  const key = nara.key ? ` nara-key="${escapeHtml(nara.key)}"` : "";
-  return [
-    `<nara-embed nara="${escapeHtml(nara.name)}"${key} style="${placeholderStyle}"><a href="${origin}${embedPathOf("profile", nara)}">`,
-    `<picture><source type="image/svg+xml" srcset="${origin}${embedPathOf("svg", nara)}">`,
-    `<img src="${origin}${embedPathOf("png", nara)}" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${escapeHtml(label)}"></picture></a></nara-embed>`,
-    scriptOf(origin),
-  ].join("");
-};
+export function naraSnippet(
+  nara: EmbedSubject,
+  origin: string,
+  label = nara.name,
+  look: EmbedLook = "landscape",
+): string {
+  const bare = look === "landscape" ? undefined : "bare";
+  const svg = origin + embedPathOf("svg", { ...nara, look: bare });
+  const image = (src: string, width: string, height: string): string =>
+    `<img${attributesOf({ src, width, height, style: pictureStyle, alt: label })}>`;
+  const picture = bare
+    ? image(svg, "120", "120")
+    : `<picture><source type="image/svg+xml" srcset="${svg}">${image(origin + embedPathOf("png", nara), "320", "240")}</picture>`;
+  const attributes = { nara: nara.name, "nara-key": nara.key, look: bare, style: styleOf[look] };
+  return `<nara-embed${attributesOf(attributes)}><a href="${origin}${embedPathOf("profile", nara)}">${picture}</a></nara-embed>${scriptOf(origin)}`;
+}
 
 /**
  * Returns the HTML snippet that embeds a website's village, in which each visitor of the website
  * appears as a nara. The link is the fallback if the script fails.
  */
-export const villageSnippet = (origin: string, linkText: string): string =>
-  `<nara-embed style="${placeholderStyle}"><a href="${origin}/">${escapeHtml(linkText)}</a></nara-embed>${scriptOf(origin)}`;
+export function villageSnippet(
+  origin: string,
+  linkText: string,
+  host?: EmbedSubject,
+  look: EmbedLook = "landscape",
+): string {
+  const bare = look === "landscape" ? undefined : "bare";
+  const attributes = { host: host?.name, "nara-key": host?.key, look: bare, style: columnStyle };
+  const path = host ? embedPathOf("profile", host) : "/";
+  return `<nara-embed${attributesOf(attributes)}><a href="${origin}${path}">${escapeHtml(linkText)}</a></nara-embed>${scriptOf(origin)}`;
+}
+
+/** Returns a badge that links to the nara's profile. Its width depends on the name and the clout. */
+export function badgeSnippets(nara: EmbedSubject, origin: string, label: string) {
+  const urlOf = (part: "badge" | "profile"): string =>
+    origin + embedPathOf(part, nara).replaceAll("(", "%28").replaceAll(")", "%29");
+  return {
+    markdown: `[![${label.replace(/[\\[\]<>*_`&]/g, "\\$&")}](${urlOf("badge")})](${urlOf("profile")})`,
+    html: `<a href="${urlOf("profile")}"><img${attributesOf({ src: urlOf("badge"), height: "20", alt: label })}></a>`,
+  };
+}
 
 const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" async></script>`;
 

@@ -240,12 +240,12 @@ test("the embed dialog previews each kind of embed, and copies the snippet that 
 
   for (const [choice, shown] of [
     ["My nara", shortName(ownName)],
-    ["A village of readers", "1 reader here"],
+    ["A village", "1 reader here"],
   ] as const) {
     await page.bringToFront();
     await page.getByRole("button", { name: choice }).click();
     await expect(page.getByRole("dialog")).toContainText("nicknames");
-    const preview = page.frameLocator("dialog iframe").locator("main");
+    const preview = page.frameLocator("dialog nara-embed iframe").locator("main");
     await expect(preview).toContainText(shown);
     await expect(preview.getByRole("button", { name: "Keep this nara" })).toHaveCount(0);
     await page.getByRole("button", { name: "Copy", exact: true }).click();

@@ -224,7 +224,7 @@ test("any website may show the iframes, and only the village iframe has an origi
   expect(ofNara).toContain(`sandbox allow-scripts ${popups}`);
   expect(ofVillage).toContain(`sandbox allow-scripts allow-same-origin ${popups}`);
   expect([...ofNara, ...ofVillage].join()).not.toContain("frame-ancestors");
-  for (const path of ["/embed/alice", "/embed.js", "/embed-frame.js", "/embed.css"]) {
+  for (const path of ["/embed/alice", "/embed.js", "/embed-frame.js"]) {
     const { status, headers } = await fetchPath(server, path, { headers: { origin: "null" } });
     expect([status, headers["cross-origin-resource-policy"]]).toEqual([200, "cross-origin"]);
     expect(headers).not.toHaveProperty("x-frame-options");

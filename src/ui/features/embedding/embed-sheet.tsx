@@ -1,11 +1,11 @@
 /**
- * The embed dialog: choose a nara or a village of readers, see the result, and copy its snippet
+ * The embed dialog: choose a nara, a village of readers or a badge, see the result, and copy its snippet
  * (docs/how-to/embedding.md).
  */
 
-import { createSignal, Show } from "solid-js";
+import { createMemo, createSignal, createUniqueId, For, Show } from "solid-js";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
-import { embedPathOf, shortKeyOf } from "../../../shared/embed-paths.ts";
+import { type EmbedSubject, shortKeyOf } from "../../../shared/embed-paths.ts";
 import { previewVillage } from "../../../shared/server-contract.ts";
 import { Segments } from "../../components/controls.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -13,11 +13,23 @@ import { CopyButton } from "../../components/share.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { naraSnippet, villageSnippet, withLanguage } from "../../navigation/embedding.ts";
+import {
+  badgeSnippets,
+  type EmbedLook,
+  naraSnippet,
+  villageSnippet,
+} from "../../navigation/embedding.ts";
+import { createProfileSubject } from "../neighbours/profile-subject.ts";
 import { Sites } from "./sites.tsx";
 import "./embed-sheet.css";
 
-type EmbedKind = "nara" | "village";
+type EmbedKind = "nara" | "village" | "badge";
+
+const looksOf: Readonly<Record<EmbedKind, readonly EmbedLook[]>> = {
+  nara: ["landscape", "bare", "corner"],
+  village: ["landscape", "bare"],
+  badge: ["bare"],
+};
 
 /** @param props.subject a nara's name. It comes from the URL, so it can be any text. */
 export const EmbedSheet = (props: { readonly subject: string }) => {
@@ -26,36 +38,56 @@ export const EmbedSheet = (props: { readonly subject: string }) => {
   return (
     <Dialog id="embed" class="embed-sheet" title={useTexts("titles").views.embed()}>
       <Show when={!client.lacks("embeds")} fallback={<p>{texts.notOffered}</p>}>
-        <Show when={isValidPeerName(props.subject)} fallback={<p>{texts.notAName}</p>}>
-          <Choice name={props.subject} />
-        </Show>
+        <Subject subject={props.subject} />
       </Show>
     </Dialog>
   );
 };
 
-const Choice = (props: { readonly name: string }) => {
-  const { client, catalogue, names } = usePage();
+/** A snippet must name the key, which only the server may know. */
+const Subject = (props: { readonly subject: string }) => {
+  const texts = useTexts("embedding");
+  const nara = createProfileSubject(() => props.subject);
+  const missing = (): string => {
+    if (!isValidPeerName(nara.name())) return texts.notAName;
+    return nara.lookup() === "searching" ? texts.searching : texts.unknown;
+  };
+  return (
+    <Show when={nara.publicKey()} fallback={<p role="status">{missing()}</p>}>
+      {(publicKey) => (
+        <Choice
+          nara={{ name: nara.name(), key: shortKeyOf(publicKey()) }}
+          isMine={nara.isMe()}
+          isPerson={nara.isPerson()}
+        />
+      )}
+    </Show>
+  );
+};
+
+const Choice = (props: {
+  readonly nara: EmbedSubject;
+  readonly isMine: boolean;
+  readonly isPerson: boolean;
+}) => {
+  const { client, names } = usePage();
   const texts = useTexts("embedding");
   const [kind, setKind] = createSignal<EmbedKind>("nara");
-  const isMine = (): boolean => props.name === client.view.me.name;
-  const subject = () => {
-    const nara = [client.view.me, ...client.view.neighbours].find(
-      ({ name }) => name === props.name,
-    );
-    return { name: props.name, key: nara && shortKeyOf(nara.publicKey) };
-  };
-  const publicName = (): string => names.withoutNicknames().shownName(props.name);
-  const snippet = (): string =>
-    kind() === "nara"
-      ? naraSnippet(subject(), location.origin, publicName())
-      : villageSnippet(location.origin, texts.villageLink);
-  const previewPath = (): string =>
-    kind() === "nara" ? embedPathOf("frame", subject()) : `/village/${previewVillage}`;
+  const [chosenLook, setLook] = createSignal<EmbedLook>("landscape");
+  const look = (): EmbedLook => (looksOf[kind()].includes(chosenLook()) ? chosenLook() : "bare");
+  const label = (): string => names.withoutNicknames().shownName(props.nara.name);
+  const badge = () => badgeSnippets(props.nara, location.origin, label());
+  const snippet = createMemo((): string => {
+    if (kind() === "badge") return badge().html;
+    return kind() === "nara"
+      ? naraSnippet(props.nara, location.origin, label(), look())
+      : villageSnippet(location.origin, texts.villageLink, props.nara, look());
+  });
   const notes = (): readonly string[] => {
-    if (kind() === "village") return [texts.aboutVillage];
-    if (isMine()) return [texts.noNicknames, texts.sleepsWhileClosed, pats()];
-    return names.isPerson(props.name) ? [texts.noNicknames, texts.sleepsWhileClosed] : [];
+    if (kind() === "village") return [texts.aboutVillage, texts.aboutHost];
+    if (kind() === "badge") return [texts.aboutBadge];
+    if (props.isMine) return [texts.noNicknames, texts.sleepsWhileClosed, pats()];
+    return props.isPerson ? [texts.noNicknames, texts.sleepsWhileClosed] : [];
   };
   const pats = (): string => {
     const { patCount } = client.view.friends;
@@ -66,36 +98,78 @@ const Choice = (props: { readonly name: string }) => {
       <Segments<EmbedKind>
         label={texts.choice}
         options={[
-          { value: "nara", label: isMine() ? texts.myNara : texts.thisNara },
+          { value: "nara", label: props.isMine ? texts.myNara : texts.thisNara },
           { value: "village", label: texts.village },
+          { value: "badge", label: texts.badge },
         ]}
         chosen={kind()}
         onChoose={setKind}
       />
-      {/* Each preview gets a new iframe, because changing `src` would add a history entry. */}
-      <Show
-        when={!isCutOff(client.view) && previewPath()}
-        keyed
-        fallback={<p class="empty">{texts.offline}</p>}
-      >
-        {(path) => <iframe src={withLanguage(path, catalogue.language)} title={texts.preview} />}
+      <Show when={kind() !== "badge"}>
+        <Segments<EmbedLook>
+          label={texts.look}
+          options={looksOf[kind()].map((value) => ({ value, label: texts.looks[value] }))}
+          chosen={look()}
+          onChoose={setLook}
+        />
       </Show>
-      <div class="field">
-        <label for="embed-snippet">{texts.paste}</label>
-        <div class="field-row">
-          <input
-            id="embed-snippet"
-            translate="no"
-            dir="ltr"
-            readOnly
-            value={snippet()}
-            onFocus={(event) => event.currentTarget.select()}
-          />
-          <CopyButton text={snippet()} class="primary" />
-        </div>
-        <p class="help">{notes().join(" ")}</p>
-      </div>
-      {isMine() && <Sites />}
+      <Show when={!isCutOff(client.view)} fallback={<p class="empty">{texts.offline}</p>}>
+        <Preview snippet={snippet()} kind={kind()} isTransparent={look() !== "landscape"} />
+      </Show>
+      <SnippetField label={texts.paste} text={snippet()} />
+      <Show when={kind() === "badge"}>
+        <SnippetField label={texts.pasteMarkdown} text={badge().markdown} />
+      </Show>
+      <p class="help">{notes().join(" ")}</p>
+      {props.isMine && <Sites />}
     </>
+  );
+};
+
+/** Renders the snippet itself, as a website would. */
+const Preview = (props: {
+  readonly snippet: string;
+  readonly kind: EmbedKind;
+  readonly isTransparent: boolean;
+}) => {
+  const texts = useTexts("embedding");
+  // `innerHTML` runs no script. In the head, the script adds no village of its own.
+  if (customElements.get("nara-embed") === undefined)
+    document.head.append(Object.assign(document.createElement("script"), { src: "/embed.js" }));
+  const html = (): string =>
+    props.snippet.replace("<nara-embed", `<nara-embed village="${previewVillage}"`);
+  return (
+    <div class="previews" data-kind={props.kind}>
+      <Show
+        when={props.isTransparent}
+        fallback={<section aria-label={texts.preview} innerHTML={html()} />}
+      >
+        <For each={["light", "dark"] as const}>
+          {(ground) => (
+            <section data-ground={ground} aria-label={texts.grounds[ground]} innerHTML={html()} />
+          )}
+        </For>
+      </Show>
+    </div>
+  );
+};
+
+const SnippetField = (props: { readonly label: string; readonly text: string }) => {
+  const id = createUniqueId();
+  return (
+    <div class="field">
+      <label for={id}>{props.label}</label>
+      <div class="field-row">
+        <input
+          id={id}
+          translate="no"
+          dir="ltr"
+          readOnly
+          value={props.text}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+        <CopyButton text={props.text} class="primary" />
+      </div>
+    </div>
   );
 };
