@@ -1,5 +1,6 @@
 /** One short journey for every entry point, in every browser engine. */
 
+import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { expect } from "@playwright/test";
 import { naraSnippet, villageSnippet } from "../../src/ui/navigation/embedding.ts";
 import { embedFrame, type Tab } from "./support/engines/engine.ts";
@@ -9,13 +10,16 @@ import {
   click,
   expectInDialog,
   expectText,
+  fill,
   invitationIn,
   nameOfNara,
   openLetter,
   openView,
   read,
+  saveScreenshot,
   sendLetter,
   textOf,
+  valueIn,
   waitForServiceWorker,
 } from "./support/engines/tab-actions.ts";
 import { readyStepButton } from "./support/lab-page.ts";
@@ -120,6 +124,49 @@ for (const engineName of engineNames) {
       await expectText(tab.embed, "#mood", /no connection/i);
     });
 
+    test("own website: a reader greets the owner's nara in a corner, and Home says where", async ({
+      server,
+      website,
+      open,
+    }) => {
+      const owner = await open(server.url);
+      await click(owner, "nav a", "Me");
+      await click(owner, "main a", "Embed");
+      await fill(owner, "#embed-site", website.url);
+      await click(owner, "dialog button", "Add site");
+      await expectInDialog(owner, "The server has this list.");
+      await click(owner, "dialog button", "Corner");
+      await expect.poll(() => read(owner, `${inEmbed("#card b")}.textContent`)).toBeTruthy();
+      await expectNoOverflow(owner, "embed");
+      const snippet = await valueIn(owner, "dialog input[readonly]");
+      expect(snippet).toContain("nara-key=");
+      await owner.close();
+
+      const reader = await open(website.url);
+      const card = () => read(reader, `${inEmbed("#card:popover-open")}.textContent`);
+      for (const [scheme, background] of [
+        ["normal", [255, 250, 240]],
+        ["normal", [16, 18, 22]],
+        ["dark", [24, 8, 40]],
+      ] as const) {
+        website.html = `<style>html { color-scheme: ${scheme}; background: rgb(${background}) }</style>${snippet}`;
+        await reader.reload();
+        await scrollToEmbed(reader);
+        await expect
+          .poll(() => coloursOfEmbed(reader), `${scheme} ${background}`)
+          .toEqual({ corner: background, middle: expect.not.arrayContaining([...background]) });
+      }
+      await reader.evaluate(`${inEmbed("#open")}.click()`);
+      await expect.poll(card).toContain("asleep");
+      await reader.evaluate(`${inEmbed("#card button")}.click()`);
+      await expect.poll(card).toContain("You said hello.");
+      await saveScreenshot(reader, "corner");
+      await reader.close();
+
+      const home = await open(server.url);
+      await expectText(home, "main", /While you were away.*A reader of localhost said hello/s);
+    });
+
     test("embedded village: a reader of another site says hello", async ({
       server,
       website,
@@ -183,6 +230,22 @@ async function scrollToEmbed(tab: Tab): Promise<void> {
   await tab.evaluate(`document.querySelector("nara-embed").scrollIntoView()`);
   const isRevealed = `${embedFrame}.checkVisibility({ opacityProperty: true })`;
   await expect.poll(() => read(tab, isRevealed), "the iframe is revealed").toBe(true);
+}
+
+const inEmbed = (selector: string): string =>
+  `document.querySelector("nara-embed").shadowRoot.querySelector("${selector}")`;
+
+/** Returns the red, green and blue that the screen shows at two points of the embed. */
+async function coloursOfEmbed(tab: Tab) {
+  const { x, y, width, height } = (await tab.evaluate(
+    `${embedFrame}.getBoundingClientRect().toJSON()`,
+  )) as DOMRect;
+  const image = await loadImage(await tab.screenshot());
+  const context = createCanvas(image.width, image.height).getContext("2d");
+  context.drawImage(image, 0, 0);
+  const colourAt = (part: number) =>
+    [...context.getImageData(x + width * part, y + height * part, 1, 1).data].slice(0, 3);
+  return { corner: colourAt(0.06), middle: colourAt(0.5) };
 }
 
 /** Starts the next step at full speed if it is ready, and returns the text of the experiment. */

@@ -75,6 +75,7 @@ export function createCard(host: HTMLElement, act: (action: "touch" | "hello") =
     popoverTargetElement: card,
     popoverTargetAction: "show",
   });
+  const elements: HTMLElement[] = [opener, card];
   const parts = {
     name: create("b", { translate: false }),
     state: create("span"),
@@ -140,8 +141,8 @@ export function createCard(host: HTMLElement, act: (action: "touch" | "hello") =
     open();
     act("touch");
   });
-  for (const element of [opener, card])
-    element.addEventListener("focusout", ({ relatedTarget: next }: FocusEvent) => {
+  for (const element of elements)
+    element.addEventListener("focusout", ({ relatedTarget: next }) => {
       if (!isClosing && next !== opener && !card.contains(next as Node | null)) close();
     });
   hello.addEventListener("click", () => {
@@ -151,7 +152,7 @@ export function createCard(host: HTMLElement, act: (action: "touch" | "hello") =
   });
 
   return {
-    elements: [opener, card],
+    elements,
     show(content, profileUrl) {
       opener.hidden = content === undefined;
       if (content === undefined) return close();
@@ -163,7 +164,7 @@ export function createCard(host: HTMLElement, act: (action: "touch" | "hello") =
         if (element.textContent !== text) element.textContent = text;
       }
       for (const [token, colour] of content.colours)
-        for (const { style } of [opener, card]) style.setProperty(`--${token}`, colour);
+        for (const { style } of elements) style.setProperty(`--${token}`, colour);
       place();
     },
   };
