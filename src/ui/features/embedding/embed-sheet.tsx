@@ -11,6 +11,7 @@ import { Segments } from "../../components/controls.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CopyButton } from "../../components/share.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
+import { createProfileSubject } from "../../contacts/profile-subject.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import {
@@ -19,7 +20,6 @@ import {
   naraSnippet,
   villageSnippet,
 } from "../../navigation/embedding.ts";
-import { createProfileSubject } from "../neighbours/profile-subject.ts";
 import { Sites } from "./sites.tsx";
 import "./embed-sheet.css";
 

@@ -9,6 +9,7 @@ import type { CommandResults } from "../../../worker/protocol.ts";
 import { createCut } from "../../base/cut.ts";
 import { describeAura, Swatch } from "../../components/aura.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import type { ProfileSubject } from "../../contacts/profile-subject.ts";
 import { markMailRead } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -20,7 +21,6 @@ import { latestFirst } from "../home/diary-sections.ts";
 import type { Story } from "../home/diary-stories.ts";
 import { useAlbum } from "../post/album-items.ts";
 import { WithCloutChart } from "./load-clout-chart.ts";
-import type { ProfileSubject } from "./profile-subject.ts";
 import { describeSharedHistory } from "./shared-history.ts";
 
 const pollIntervalMs = 15_000;

@@ -15,6 +15,7 @@ import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, Prose } from "../../components/nara-name.tsx";
 import { EmbedLink, ShareNara } from "../../components/share.tsx";
 import { isServerBusy, shownOnline } from "../../connection/connection-status.ts";
+import { createProfileSubject, type ProfileSubject } from "../../contacts/profile-subject.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
@@ -37,7 +38,6 @@ import {
   LifeFacts,
   NeighbourHistory,
 } from "./profile-sections.tsx";
-import { createProfileSubject, type ProfileSubject } from "./profile-subject.ts";
 import "./neighbours.css";
 
 /** @param props.subject the route parameter: a name, a friend's key, or arbitrary text */

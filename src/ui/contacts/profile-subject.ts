@@ -4,18 +4,14 @@
  */
 
 import { createEffect, createResource } from "solid-js";
-import {
-  asNeighbour,
-  browserBadge,
-  isPersonalityKnown,
-} from "../../../app/view/absent-neighbour.ts";
-import type { EmbeddedNara } from "../../../app/view/view.ts";
-import { isValidPeerName } from "../../../nara/identity/names.ts";
-import { embedPathOf } from "../../../shared/embed-paths.ts";
-import { shownOnline } from "../../connection/connection-status.ts";
-import { findBlocked, relationTo, subjectOf, useSubject } from "../../contacts/friend-names.ts";
-import { withCharacter } from "../../context/display-context.ts";
-import { usePage } from "../../context/page-context.ts";
+import { asNeighbour, browserBadge, isPersonalityKnown } from "../../app/view/absent-neighbour.ts";
+import type { EmbeddedNara } from "../../app/view/view.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
+import { embedPathOf } from "../../shared/embed-paths.ts";
+import { shownOnline } from "../connection/connection-status.ts";
+import { withCharacter } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
+import { findBlocked, relationTo, subjectOf, useSubject } from "./friend-names.ts";
 
 export type ProfileSubject = ReturnType<typeof createProfileSubject>;
 
