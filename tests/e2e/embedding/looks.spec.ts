@@ -257,3 +257,19 @@ test("out of sight, a nara has no iframe at first, and later no stream, timer or
   await page.evaluate("scrollTo(0, 0)");
   await expect.poll(costs).toEqual([0, 0, 0]);
 });
+
+test.describe(() => {
+  test.use({ serviceWorkers: "block" });
+  test("the snippet of a nara that only the server knows names its key, and an unknown nara has none", async ({
+    page,
+  }) => {
+    await stubNara(page, { name: "far-away", publicKey: `${"ab+/".repeat(10)}abc=`, flair: "" });
+    await page.goto(`${server.url}/nara/far-away/embed`);
+    await expect(page.getByLabel("Paste this into your website")).toHaveValue(
+      /nara="far-away" nara-key="(ab-_){4}"/,
+    );
+    await page.unrouteAll();
+    await page.goto(`${server.url}/nara/nobody/embed`);
+    await expect(page.getByRole("dialog")).toContainText("This nara can't be found right now");
+  });
+});
