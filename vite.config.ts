@@ -144,7 +144,13 @@ export default defineConfig({
       build: {
         emptyOutDir: false,
         copyPublicDir: false,
-        rolldownOptions: { input: "village.html" },
+        rolldownOptions: {
+          input: "village.html",
+          // The core has no global state, so what the village does not call can be left out.
+          treeshake: {
+            moduleSideEffects: [{ test: /[\\/]src[\\/]nara[\\/]/, sideEffects: false }],
+          },
+        },
       },
     },
     embed: embedScript("src/ui/embed/loader.ts", "embed.js"),

@@ -62,6 +62,16 @@ export const village = {
   guestChosen: (name: ShownName) => phrase`${name} is reading too`,
   sleeperChosen: (name: ShownName, ago: string) => phrase`${name} was here ${plain(ago)}`,
   sleeperNamed: (name: ShownName) => phrase`${name}, asleep`,
+  hostChosen: {
+    awake: (name: ShownName) => phrase`${name} is awake`,
+    asleep: (name: ShownName) => phrase`${name} is asleep`,
+    unknown: (name: ShownName) => phrase`No connection to ${name}`,
+  },
+  greeted: (name: ShownName) => phrase`You said hello to ${name}`,
+  notGreeted: "Your hello didn't arrive. Try again later.",
+  visit: "Visit",
+  youAre: (name: ShownName) => phrase`You're ${name}`,
+  nextNara: "Next nara",
   clout: "Clout",
   waitingFor: (name: ShownName) => phrase`Waiting for ${name}…`,
   othersHidden: (name: ShownName) => phrase`Others are hidden. You're ${name}`,
@@ -73,8 +83,8 @@ export const village = {
   play: { rock: "Play rock", paper: "Play paper", scissors: "Play scissors" },
   back: "Back",
   whatIsThis: "What is this?",
-  explanation: <Part>(name: Part) => [
-    "Everyone reading this site right now appears as a little creature called a nara, along with two characters who live here. Recent readers sleep here for up to a week. You're ",
+  explanation: <Part>(name: Part, hasHost: boolean) => [
+    `Everyone reading this site right now appears as a little creature called a nara, ${hasHost ? "around the site's own" : "along with two characters who live here"}. Recent readers sleep here for up to a week. You're `,
     name,
     ".",
   ],

@@ -55,6 +55,16 @@ export const village: typeof english.village = {
   guestChosen: (name) => phrase`${name} también está leyendo`,
   sleeperChosen: (name, ago) => phrase`${name} estuvo aquí ${plain(ago)}`,
   sleeperNamed: (name) => phrase`${name}, durmiendo`,
+  hostChosen: {
+    awake: (name) => phrase`${name} está despierto`,
+    asleep: (name) => phrase`${name} está durmiendo`,
+    unknown: (name) => phrase`Sin conexión con ${name}`,
+  },
+  greeted: (name) => phrase`Has saludado a ${name}`,
+  notGreeted: "Tu saludo no ha llegado. Prueba más tarde.",
+  visit: "Visitar",
+  youAre: (name) => phrase`Tú eres ${name}`,
+  nextNara: "Otro nara",
   clout: "Fama",
   waitingFor: (name) => phrase`Esperando a ${name}…`,
   othersHidden: (name) => phrase`Los demás están ocultos. Tú eres ${name}`,
@@ -66,8 +76,8 @@ export const village: typeof english.village = {
   play: { rock: "Sacar piedra", paper: "Sacar papel", scissors: "Sacar tijera" },
   back: "Volver",
   whatIsThis: "¿Qué es esto?",
-  explanation: (name) => [
-    "Cada persona que está leyendo esta web aparece como una criaturita llamada nara, junto a dos personajes que viven aquí. Quienes pasaron hace poco duermen aquí hasta una semana. Tú eres ",
+  explanation: (name, hasHost) => [
+    `Cada persona que está leyendo esta web aparece como una criaturita llamada nara, ${hasHost ? "alrededor del nara de la web" : "junto a dos personajes que viven aquí"}. Quienes pasaron hace poco duermen aquí hasta una semana. Tú eres `,
     name,
     ".",
   ],

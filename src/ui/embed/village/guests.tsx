@@ -3,7 +3,7 @@
  * user's nara among the naras of the other visitors (guests). Their interactions are played as
  * short animations (scenes), which a status line describes. The user can select a nara to wave at
  * it, tease it or play with it. Recent guests sleep beside them, and can only be looked at, because
- * the village stores no events for them.
+ * the village stores no events for them. The host (village-host.ts) can be greeted and visited.
  */
 
 import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
@@ -11,32 +11,27 @@ import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
-import type { NameResolver, ShownName } from "../../../shared/display-name.ts";
-import { handIcons, hands } from "../../../worker/protocol.ts";
-import { gameResult, teaseResult } from "../../activity/action-results.ts";
-import { createMediaQuery, listen, runAfter } from "../../base/scoped.ts";
-import { Rows } from "../../components/boundary.tsx";
-import { Creature } from "../../components/creature.tsx";
+import { publicName } from "../../../shared/display-name.ts";
+import { embedPathOf } from "../../../shared/embed-paths.ts";
+import { gameResult } from "../../activity/action-results.ts";
+import { listen, runAfter } from "../../base/scoped.ts";
 import type { CommandFeedback } from "../../components/feedback.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { listConnectionWarnings } from "../../connection/connection-status.ts";
-import { createQueryWith } from "../../context/query.ts";
-import { createScenePlayer, type ScenePage } from "../../features/scene/scene-player.ts";
+import type { ScenePage } from "../../features/scene/scene-player.ts";
 import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
 import { touchReaction } from "../../features/scene/touch-rules.ts";
-import { NaraFacts } from "./nara-facts.tsx";
+import { createCompany } from "./company.ts";
+import { Action, GuestActions } from "./guest-actions.tsx";
+import { GuestFacts, NaraFacts } from "./nara-facts.tsx";
 import * as shown from "./shown-in-village.ts";
+import type { VillageHost } from "./village-host.ts";
+import { createVillageStage, VillageStage } from "./village-stage.tsx";
 import "./guests.css";
 
 /** How long the feedback to a click replaces the status line. */
 const feedbackMs = 10_000;
-/**
- * The maximum number of naras that are drawn, including the user's. Further naras are only counted,
- * so that a busy village stays legible.
- */
-const maxDrawn = 12;
-/** The server updates its list of recent guests at this interval. */
-const sleepersPollMs = 60_000;
+const reactionMs = 2800;
 
 interface GuestsProps {
   readonly page: ScenePage;
@@ -44,11 +39,18 @@ interface GuestsProps {
    * The feedback to the user's actions. While it has a text, that text replaces the status line.
    */
   readonly feedback: CommandFeedback;
+  readonly host?: VillageHost | undefined;
+  /** Says why the user's nara is not running. Only the host is shown meanwhile. */
+  readonly absence?: ShownText | undefined;
+  /** Whether the texts and buttons appear only after a tap on a nara. */
+  readonly isCompact?: boolean;
   /** The nara that the user has kept, which the user sees in place of the guest. */
   readonly shownAs?: CreatureAppearance | undefined;
   /** Whether the user's nara is shown waving. */
   readonly isWaving?: boolean;
   readonly areOthersHidden?: boolean;
+  /** The SVG of a landscape. */
+  readonly scenery?: string;
   /** A button that is always visible, beside the number of visitors. */
   readonly offer: JSX.Element;
   /** Additional buttons, shown while no nara is selected. */
@@ -61,310 +63,283 @@ export const Guests = (props: GuestsProps) => {
   const names = page.names.withoutNicknames();
   const { shownName } = names;
   const { village: texts, scene, touch, games, common } = catalogue;
-  const { me } = client.view;
-  const shownMe = (): CreatureAppearance => props.shownAs ?? me;
-  const neighbours = createMemo(() => shown.neighboursIn(client.view));
-  /** The selection ends when its nara leaves, falls asleep or wakes up. */
+  let root!: HTMLDivElement;
+  let statusLine!: HTMLParagraphElement;
+  let footer!: HTMLElement;
+  const stage = createVillageStage(() => props.host !== undefined);
+  const { partOf } = stage;
+  /** The selection ends when its guest leaves, falls asleep or wakes up. */
   const [choice, setChoice] = createSignal<{ readonly name: string; readonly isAsleep: boolean }>();
   const chosenName = (): string | undefined => choice()?.name;
-  const chosenNara = createMemo(() =>
+  const [isOpen, setOpen] = createSignal(false);
+  const [isHostGreeted, setHostGreeted] = createSignal(false);
+
+  const isRunning = createMemo(() => props.absence === undefined);
+  const startCompany = () =>
+    createCompany({
+      page,
+      names,
+      // Animate only the avatar and its name, so that the buttons do not move away from the
+      // pointer. A compact village has no room for that.
+      stage: () => ({
+        ...stage,
+        body: (name) => (props.isCompact ? undefined : partOf(name, ".figure")),
+      }),
+      slotCount: () => Math.max(1, stage.capacity() - 1),
+      pinnedName: chosenName,
+      host: () => props.host?.nara,
+      keptName: () => props.shownAs?.name,
+      showsOthers: () => !props.areOthersHidden,
+      onScene,
+    });
+  const company = createMemo(on(isRunning, (runs) => (runs ? startCompany() : undefined)));
+  const shownMe = (): CreatureAppearance => props.shownAs ?? client.view.me;
+  const neighbours = () => company()?.neighbours() ?? [];
+  const sleepers = () => company()?.sleepers() ?? [];
+  const played = () => company()?.played() ?? [];
+  const hostNara = createMemo(() => {
+    const nara = props.host?.nara;
+    return nara && company()?.isHostHere() ? { ...nara, isOnline: true } : nara;
+  });
+  const chosenHost = () => (hostNara()?.name === chosenName() ? props.host : undefined);
+  const chosenGuest = createMemo(() =>
     (choice()?.isAsleep ? sleepers() : neighbours()).find(({ name }) => name === chosenName()),
   );
-  const chosenHere = createMemo(() => chosenNara()?.name);
-  const [played, setPlayed] = createSignal<readonly News[]>([]);
-  let area!: HTMLDivElement;
-  let things!: HTMLDivElement;
-  const partOf = (name: string, part: string): HTMLElement | undefined =>
-    area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] ${part}`) ?? undefined;
-  const sentence = (): ShownText => shown.sentenceIn(texts, scene, played(), me.name, shownName);
+  const chosenHere = createMemo(() => (chosenHost()?.nara ?? chosenGuest())?.name);
+  const sentence = (): ShownText =>
+    shown.sentenceIn(texts, scene, played(), client.view.me.name, shownName);
 
   /**
    * Called when a scene starts. While a nara is selected, the status line does not describe scenes.
    * A scene that involves the user's nara is then shown as feedback instead, unless that would hide all
-   * that there is to see of a sleeper.
+   * that there is to see of a sleeper or of the host.
    */
-  const onScene = (crowd: readonly News[]): void => {
-    setPlayed(crowd);
-    if (!chosenHere() || choice()?.isAsleep || feedback.busy()) return;
-    if (
-      crowd.some((news) => isAddressedTo(news, me.name) || (news.isMine && feedback.text() === ""))
-    )
+  function onScene(crowd: readonly News[]): void {
+    if (!chosenGuest() || choice()?.isAsleep || feedback.busy()) return;
+    const { name } = client.view.me;
+    if (crowd.some((news) => isAddressedTo(news, name) || (news.isMine && feedback.text() === "")))
       feedback.show(sentence());
-  };
-  const startPlayer = () =>
-    createScenePlayer({
-      page,
-      activities: () => client.view.activities,
-      names,
-      // Animate only the avatar and its name, so that the buttons do not move away from the
-      // pointer.
-      stage: () => ({ area, things, body: (name) => partOf(name, ".figure") }),
-      slotCount: () => maxDrawn - 1,
-      extras: () => shown.guestsFirst(neighbours()),
-      waitsForOwnScene: () => false,
-      pinnedName: chosenName,
-      shownPartOf: shown.shownPartOf,
-      isPerson: shown.isGuest,
-      onScene,
-    });
-  const showsOthers = createMemo(() => !props.areOthersHidden);
-  const player = createMemo(on(showsOthers, (shows) => (shows ? startPlayer() : undefined)));
-  createEffect(() => played().some((news) => player()?.isGone(news)) && setPlayed([]));
-  const drawn = (): readonly NeighbourView[] =>
-    shown.guestsFirst(
-      (player()?.cast() ?? []).flatMap(({ name }) => player()?.neighbour(name) ?? []),
-    );
-  const recentGuests = createQueryWith(client, "listSleepingGuests", () => [], {
-    pollIntervalMs: sleepersPollMs,
-    refetchOn: () => shown.companyOf(me.name, neighbours()),
-    key: "name",
-  });
-  const isNarrow = createMediaQuery("(width < 24rem)");
-  const sleepers = createMemo((): readonly SleepingGuest[] =>
-    shown.selectSleepers(
-      (showsOthers() && recentGuests.value()) || [],
-      [me.name, shownMe().name],
-      [...neighbours(), ...drawn()].map(({ name }) => name),
-      // Each sleeper makes all naras smaller.
-      isNarrow() ? 2 : 3,
-    ),
-  );
+  }
 
-  /**
-   * Clears the selection. This removes the action buttons, so the focus is moved to the nara's
-   * button.
-   */
+  /** Does not steal the focus from the embedding website, where the visitor may be typing. */
+  const focus = (element: HTMLElement | null | undefined): void => {
+    if (document.hasFocus()) element?.focus({ preventScroll: true });
+  };
+  const focusActions = (): void => focus(footer.querySelector<HTMLElement>("button:enabled"));
+  const focusNara = (name?: string): void =>
+    focus(
+      partOf(name, "button") ??
+        partOf(company()?.me.name, "button") ??
+        stage.area.querySelector("button"),
+    );
+  /** Clears the selection. This removes the action buttons, so the focus must move. */
   const endChoice = (): void => {
-    const button = partOf(chosenHere() ?? me.name, "button");
+    const name = chosenHere();
     setChoice(undefined);
-    // Do not steal the focus from the embedding website, where the visitor may be typing.
-    if (document.hasFocus()) button?.focus({ preventScroll: true });
+    if (props.isCompact) focusActions();
+    else focusNara(name);
+  };
+  const close = (): void => {
+    setChoice(undefined);
+    setOpen(false);
+    focusNara();
   };
   createEffect(() => chosenName() !== undefined && !chosenHere() && endChoice());
   listen(window, "keydown", ({ key }: KeyboardEvent) => {
-    if (key === "Escape" && chosenHere()) endChoice();
+    if (key !== "Escape" || document.querySelector("dialog[open]")) return;
+    if (chosenHere()) endChoice();
+    else if (props.isCompact) close();
   });
+  // The texts and buttons of a small village scroll. `scrollIntoView` would scroll the website too.
+  createEffect(
+    on([isOpen, chosenHere, feedback.text], () => {
+      const { offsetTop, offsetHeight } = statusLine;
+      const top = offsetTop + Math.min(0, offsetHeight + footer.offsetHeight - root.clientHeight);
+      if (props.isCompact && isOpen()) root.scrollTo({ top });
+    }),
+  );
 
   let pats = 0;
-  const tap = (name: string, isAsleep: boolean, button: HTMLElement): void => {
-    creatures.in(button)?.pat();
-    if (name !== me.name) {
-      feedback.show("");
-      setChoice(name === chosenName() ? undefined : { name, isAsleep });
-    } else
-      feedback.show(
-        touch.withName(
-          shownName(shownMe().name),
-          touchReaction(touch, shownMe().personality, "pat", pats++),
-        ),
-      );
+  const pat = (name: string | undefined): void => creatures.in(partOf(name, "") ?? root)?.pat();
+  const choose = (name: string, isAsleep: boolean): void => {
+    feedback.show("");
+    setChoice(name === chosenName() ? undefined : { name, isAsleep });
   };
+  const tap = (name: string, isAsleep: boolean): void => {
+    const me = shownMe();
+    pat(name);
+    if (name !== company()?.me.name) choose(name, isAsleep);
+    else
+      feedback.show(
+        touch.withName(shownName(me.name), touchReaction(touch, me.personality, "pat", pats++)),
+      );
+    if (!props.isCompact) return;
+    setOpen(true);
+    focusActions();
+  };
+  createEffect(() => props.isWaving && props.isCompact && pat(undefined));
+  /** The naras that a compact village offers one by one, because it may have no room for them. */
+  const others = () =>
+    props.areOthersHidden ? [] : [...shown.guestsFirst(neighbours()), ...sleepers()];
+  const chooseNext = (): void => {
+    const all = others();
+    const at = (all.findIndex(({ name }) => name === chosenName()) + 1) % all.length;
+    const next = all[at];
+    if (next) choose(next.name, at >= neighbours().length);
+  };
+
+  const greet = (host: VillageHost) =>
+    feedback.send(
+      async () =>
+        (await host.greet())
+          ? { ok: true, value: publicName(host.nara) }
+          : { ok: false, error: texts.notGreeted },
+      (name) => {
+        pat(host.nara.name);
+        setHostGreeted(true);
+        return texts.greeted(name);
+      },
+    );
+  createEffect(() => isHostGreeted() && runAfter(reactionMs, () => setHostGreeted(false)));
+  const firstAwake = () =>
+    company()
+      ?.cast()
+      .find(({ online }) => online === "ONLINE")?.name;
   /**
-   * Waves at the first online nara. It does not select that nara, because the buttons would change
-   * under the pointer.
+   * Greets the host, or else waves at the first online nara. It does not select that nara, because
+   * the buttons would change under the pointer.
    */
-  const sayHello = async (): Promise<void> => {
-    const name = drawn().find(({ online }) => online === "ONLINE")?.name;
-    if (name === undefined || (await actions.wave(name)) === undefined) return;
-    if (!chosenHere())
-      feedback.show(
-        phrase`${catalogue.interactionResults.waved(shownName(name))} ${plain(texts.chooseNara)}.`,
-      );
+  const sayHello = (): unknown => {
+    if (props.host) return greet(props.host);
+    const name = firstAwake();
+    if (name === undefined) return;
+    const waved = catalogue.interactionResults.waved(shownName(name));
+    return feedback.sendCommand("wave", [name], () =>
+      chosenHere() ? waved : phrase`${waved} ${plain(texts.chooseNara)}.`,
+    );
   };
-  const actions = createActions(page, feedback, shownName);
-  const canPlay = (name: string): boolean =>
-    neighbours().some((nara) => nara.name === name && nara.supports.games !== "unsupported");
 
   /** Returns the status text for the user's last action, if there is one. */
   const actionText = (): ShownText | undefined => {
-    const name = chosenHere();
+    const name = chosenGuest()?.name;
     if (name !== undefined && feedback.busy()) return texts.waitingFor(shownName(name));
     const game = played().map(shown.gameIn)[0];
     // While a game is being animated, describe that game, even if `feedback` holds the result of
     // another game.
-    if (game !== undefined && player()?.isActing(game.name) && !feedback.hasFailed())
+    if (game !== undefined && company()?.isActing(game.name) && !feedback.hasFailed())
       return game.name === name ? gameResult(games, game, shownName) : sentence();
-    if (feedback.text() !== "") return feedback.text();
-    return showsOthers() ? undefined : texts.othersHidden(shownName(shownMe().name));
+    return feedback.text() === "" ? undefined : feedback.text();
   };
-  const warning = () => listConnectionWarnings(catalogue.notices, client)[0];
-  /** Returns the selected nara, unless the status line has something else to say. */
-  const described = () => ((warning() ?? actionText()) === undefined ? chosenNara() : undefined);
+  /** The host does not depend on the guest's connection, so its warnings make way for a greeting. */
+  const urgentText = (): ShownText | undefined => {
+    const warning = isRunning() ? listConnectionWarnings(catalogue.notices, client)[0] : undefined;
+    if (!props.host) return warning ?? actionText();
+    return actionText() ?? (chosenHost() ? undefined : (props.absence ?? warning));
+  };
+  const news = (): ShownText => {
+    if (props.areOthersHidden) return texts.othersHidden(shownName(shownMe().name));
+    const status = { played: played(), hostName: hostNara()?.name, shownAs: props.shownAs?.name };
+    return shown.newsIn(texts, scene, client.view, status, now(), shownName);
+  };
   const introduce = ({ name, lastSeenAtMs }: NeighbourView | SleepingGuest): ShownText =>
     choice()?.isAsleep
       ? texts.sleeperChosen(shownName(name), common.timeAgo(now(), lastSeenAtMs))
       : texts[shown.isGuest(name) ? "guestChosen" : "residentChosen"](shownName(name));
+  const introduceHost = ({ nara, isConnected }: VillageHost): ShownText =>
+    texts.hostChosen[isConnected ? (hostNara()?.isOnline ? "awake" : "asleep") : "unknown"](
+      publicName(nara),
+    );
+  /** Returns the selected nara, unless the status line has something else to say. */
+  const described = <Nara,>(nara: Nara) => (urgentText() === undefined ? nara : undefined);
+  const statusText = (): ShownText => {
+    const [host, guest] = [chosenHost(), chosenGuest()];
+    return urgentText() ?? (host ? introduceHost(host) : guest ? introduce(guest) : news());
+  };
   createEffect(() => {
     if (feedback.text() !== "") runAfter(feedbackMs, () => feedback.show(""));
   });
 
-  const Nara = (naraProps: {
-    readonly appearance: NeighbourView | SleepingGuest | typeof me;
-    readonly isAsleep?: boolean;
-  }) => {
-    const { isAsleep = false } = naraProps;
-    const name = (): string => naraProps.appearance.name;
-    const isMe = name() === me.name;
-    /**
-     * Whether the nara has gone offline. Such a nara remains drawn only until its last scene ends.
-     */
-    const hasLeft = (): boolean =>
-      "online" in naraProps.appearance && naraProps.appearance.online !== "ONLINE";
-    const label = (text: ShownName): ShownText => {
-      if (isMe) return texts.yourNaraNamed(text);
-      return isAsleep ? texts.sleeperNamed(text) : phrase`${text}`;
-    };
-    return (
-      <li
-        classList={{ me: isMe, asleep: isAsleep, acting: player()?.isActing(name()) }}
-        data-nara={name()}
-        aria-hidden={hasLeft()}
-      >
-        <button
-          type="button"
-          class="link"
-          disabled={hasLeft()}
-          aria-pressed={isMe ? undefined : name() === chosenName()}
-          onClick={({ currentTarget }) => tap(name(), isAsleep, currentTarget)}
-        >
-          <span class="figure" aria-hidden="true">
-            <Creature appearance={isMe ? shownMe() : naraProps.appearance} asleep={isAsleep} />
-            <span
-              class="name"
-              translate={isMe ? "yes" : "no"}
-              classList={{ person: shown.isGuest(name()) && !isAsleep }}
-            >
-              {isMe
-                ? `${props.shownAs ? shownName(props.shownAs.name) : texts.you}${props.isWaving ? " 👋" : ""}`
-                : shownName(name())}
-            </span>
-          </span>
-          <span class="hidden">
-            <Prose text={label(shownName(isMe ? shownMe().name : name()))} />
-          </span>
-        </button>
-      </li>
-    );
-  };
-  const Action = (actionProps: {
-    readonly text: string;
-    readonly label?: string;
-    onClick(): unknown;
-  }) => (
-    <button
-      type="button"
-      aria-label={actionProps.label}
-      title={actionProps.label}
-      aria-disabled={feedback.busy()}
-      onClick={() => actionProps.onClick()}
-    >
-      {actionProps.text}
-    </button>
-  );
-
   return (
-    <div class="readers">
+    <div
+      class="readers"
+      classList={{ compact: props.isCompact, open: isOpen(), waiting: !isRunning() }}
+      ref={root}
+    >
       <header>
         <p class="how-many">{shown.hereText(texts, neighbours())}</p>
         {props.offer}
       </header>
-      <div class="stage" classList={{ game: played().some(shown.gameIn) }} ref={area}>
-        <ul
-          classList={{ "my-scene": played()[0]?.isMine, crowd: played().length > 1 }}
-          aria-label={catalogue.embed.villageTitle}
-          style={{ "--count": drawn().length + sleepers().length + 1 }}
-        >
-          <Nara appearance={client.view.me} />
-          <Rows each={drawn()}>{(neighbour) => <Nara appearance={neighbour} />}</Rows>
-          <Rows each={sleepers()}>{(sleeper) => <Nara appearance={sleeper} isAsleep />}</Rows>
-        </ul>
-        <div class="things" aria-hidden="true" ref={things} />
-      </div>
-      <p class="news" role="status">
-        <Show
-          keyed
-          when={described()}
-          fallback={
-            <Prose
-              text={
-                warning() ??
-                shown.newsIn(
-                  texts,
-                  scene,
-                  client.view,
-                  { played: played(), actionText: actionText() },
-                  now(),
-                  shownName,
-                )
-              }
-            />
-          }
-        >
-          {(nara) => (
-            <>
-              <Prose text={introduce(nara)} /> <NaraFacts page={page} nara={nara} />
-            </>
-          )}
+      <VillageStage
+        page={page}
+        stage={stage}
+        company={company()}
+        shownAs={props.shownAs}
+        host={hostNara()}
+        isHostGreeted={isHostGreeted()}
+        isWaving={props.isWaving}
+        chosenName={chosenHere()}
+        shownName={shownName}
+        scenery={props.scenery}
+        onTap={tap}
+      />
+      <p class="news" role="status" ref={statusLine}>
+        <span>
+          <Prose text={statusText()} />
+        </span>{" "}
+        <Show keyed when={described(chosenGuest())}>
+          {(nara) => <GuestFacts page={page} nara={nara} />}
+        </Show>
+        <Show when={described(chosenHost())}>
+          {(host) => <NaraFacts page={page} aura={host().nara.aura} clout={host().nara.clout} />}
         </Show>
       </p>
-      <Show
-        when={chosenHere()}
-        fallback={
-          <footer>
-            <button
-              type="button"
-              class="primary"
-              hidden={!showsOthers()}
-              disabled={drawn().length === 0}
-              onClick={sayHello}
+      <footer ref={footer}>
+        <Show when={!chosenGuest() && (props.host || !props.areOthersHidden)}>
+          <button
+            type="button"
+            class="primary"
+            disabled={!props.host && firstAwake() === undefined}
+            onClick={sayHello}
+          >
+            <span aria-hidden="true">👋</span> {texts.sayHello}
+          </button>
+        </Show>
+        <Show when={chosenHost()}>
+          {(host) => (
+            <a
+              class="button"
+              href={embedPathOf("profile", { ...host().subject, site: undefined })}
+              target="_blank"
+              rel="noopener"
             >
-              <span aria-hidden="true">👋</span> {texts.sayHello}
-            </button>
-            {props.children}
-          </footer>
-        }
-      >
-        {(name) => (
-          <footer>
-            <Show
-              when={!choice()?.isAsleep}
-              fallback={<Action text={texts.back} onClick={endChoice} />}
-            >
-              <Action text={texts.wave} onClick={() => actions.wave(name())} />
-              <Action text={texts.tease} onClick={() => actions.tease(name())} />
-              {canPlay(name()) &&
-                hands.map((hand) => (
-                  <Action
-                    text={handIcons[hand]}
-                    label={texts.play[hand]}
-                    onClick={() => actions.play(name(), hand)}
-                  />
-                ))}
-              <Action text="×" label={texts.back} onClick={endChoice} />
-            </Show>
-          </footer>
-        )}
-      </Show>
+              {texts.visit}
+            </a>
+          )}
+        </Show>
+        <Show when={!choice()?.isAsleep && chosenGuest()}>
+          {(guest) => (
+            <GuestActions
+              page={page}
+              feedback={feedback}
+              name={guest().name}
+              shownName={shownName}
+            />
+          )}
+        </Show>
+        <Show when={props.isCompact && others().length > 0}>
+          <Action text={texts.nextNara} onClick={chooseNext} />
+        </Show>
+        <Show when={chosenHere()} fallback={props.children}>
+          <Action
+            text={choice()?.isAsleep || props.isCompact ? texts.back : "×"}
+            label={texts.back}
+            onClick={endChoice}
+          />
+        </Show>
+        <Show when={props.isCompact}>
+          <Action text="×" label={common.close} onClick={close} />
+        </Show>
+      </footer>
     </div>
   );
 };
-
-/** Returns the actions that the user's nara can perform on another nara. */
-function createActions(page: ScenePage, feedback: CommandFeedback, shownName: NameResolver) {
-  const { scene, interactionResults, jokes, games } = page.catalogue;
-  return {
-    wave: (name: string) =>
-      feedback.sendCommand(
-        "wave",
-        [name],
-        // All naras of a village share one plaza, so a wave is always delivered immediately.
-        () => scene.sentences.wave(null, shownName(name)),
-      ),
-    tease: (name: string) =>
-      feedback.sendCommand("tease", [name], (sent) =>
-        teaseResult(interactionResults, jokes, sent, name, shownName),
-      ),
-    play: (name: string, hand: (typeof hands)[number]) =>
-      feedback.sendCommand("play", [name, hand], (result) => gameResult(games, result, shownName)),
-  };
-}

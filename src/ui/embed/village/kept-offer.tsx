@@ -33,15 +33,18 @@ export const KeepOffer = (props: Props & { readonly feedback: CommandFeedback })
 };
 
 /** The paragraphs of "What is this?" that say who the reader is, and whom others see. */
-export const WhoYouAre = ({ page, adoption }: Props) => {
+export const WhoYouAre = (props: Props & { readonly hasHost: boolean }) => {
+  const { page, adoption } = props;
   const texts = page.catalogue.village;
-  const Name = (props: { readonly name: string }) => (
-    <strong translate="no">{page.names.shownName(props.name)}</strong>
+  const Name = (named: { readonly name: string }) => (
+    <strong translate="no">{page.names.shownName(named.name)}</strong>
   );
   const guestName = (): string => page.client.view.me.name;
   return (
     <>
-      <p>{texts.explanation(<Name name={adoption.kept()?.name ?? guestName()} />)}</p>
+      <p>
+        {texts.explanation(<Name name={adoption.kept()?.name ?? guestName()} />, props.hasHost)}
+      </p>
       <p>
         {adoption.kept()
           ? texts.keptExplanation(<Name name={guestName()} />)

@@ -1,32 +1,26 @@
 /** Shows the aura and the clout of the nara that is selected in a website village. */
 
 import { Show } from "solid-js";
-import type { NaraAppearance } from "../../../app/view/view.ts";
+import type { Aura, NaraAppearance } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { describeAura, Swatch } from "../../components/aura.tsx";
 import { createQueryWith } from "../../context/query.ts";
 import type { ScenePage } from "../../features/scene/scene-player.ts";
 
-/** Create one for each nara, so that it never shows the clout of the previous selection. */
+/** @param props.clout undefined if it is unknown */
 export const NaraFacts = (props: {
   readonly page: ScenePage;
-  readonly nara: Pick<NaraAppearance, "name" | "aura">;
+  readonly aura: Aura;
+  readonly clout: number | undefined;
 }) => {
-  const { client, catalogue } = props.page;
-  const { aura: texts, village } = catalogue;
-  const clout = createQueryWith(client, "countGuestClout", () => [props.nara.name], {
-    pollIntervalMs: 2000,
-  });
-  const points = (): string | undefined => {
-    const value = clout.error() ? undefined : clout.value();
-    return value === undefined ? undefined : formatPoints(value);
-  };
+  const { aura: texts, village } = props.page.catalogue;
+  const points = () => (props.clout === undefined ? undefined : formatPoints(props.clout));
   return (
     <span class="nara-facts">
-      <Show when={props.nara.aura.primary}>
+      <Show when={props.aura.primary}>
         <span>
-          {texts.title} <Swatch from={props.nara.aura.primary} to={props.nara.aura.secondary} />
-          <b>{describeAura(texts, props.nara.aura)}</b>
+          {texts.title} <Swatch from={props.aura.primary} to={props.aura.secondary} />
+          <b>{describeAura(texts, props.aura)}</b>
         </span>
       </Show>{" "}
       <Show when={points()}>
@@ -35,5 +29,22 @@ export const NaraFacts = (props: {
         </span>
       </Show>
     </span>
+  );
+};
+
+/** Create one for each nara, so that it never shows the clout of the previous selection. */
+export const GuestFacts = (props: {
+  readonly page: ScenePage;
+  readonly nara: Pick<NaraAppearance, "name" | "aura">;
+}) => {
+  const clout = createQueryWith(props.page.client, "countGuestClout", () => [props.nara.name], {
+    pollIntervalMs: 2000,
+  });
+  return (
+    <NaraFacts
+      page={props.page}
+      aura={props.nara.aura}
+      clout={clout.error() ? undefined : clout.value()}
+    />
   );
 };

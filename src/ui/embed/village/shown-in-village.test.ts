@@ -112,3 +112,10 @@ test("the visitor count includes the user's own nara and excludes residents", ()
   expect(hereText(villageTexts, [resident])).toBe("1 reader here");
   expect(hereText(villageTexts, [resident, guest])).toBe("2 readers here");
 });
+
+test("a host replaces the residents, and is no reader even if its owner brings it", () => {
+  const neighbours = ["calm-owl", "shy-cat-007", fox.name].map((name) => ({ ...fox, name }));
+  const shown = neighboursIn({ neighbours }, fox.name);
+  expect(shown.map(({ name }) => name)).toEqual(["shy-cat-007"]);
+  expect(hereText(villageTexts, shown)).toBe("2 readers here");
+});

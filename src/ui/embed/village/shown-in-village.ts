@@ -26,11 +26,16 @@ export const isShownName = (name: string): boolean =>
  */
 export const isGuest = (name: string): boolean => !isVillageResidentName(name);
 
-/** Returns the online neighbours, except those with user-chosen names. */
-export const neighboursIn = ({
-  neighbours,
-}: Pick<NaraView, "neighbours">): readonly NeighbourView[] =>
-  neighbours.filter(({ name, online }) => online === "ONLINE" && isShownName(name));
+/** Returns whether a neighbour is shown. A host replaces the residents, and is no visitor itself. */
+export const isShownBeside = (hostName: string | undefined, name: string): boolean =>
+  isShownName(name) && (hostName === undefined || (isGuest(name) && name !== hostName));
+
+/** Returns the online neighbours that are shown. */
+export const neighboursIn = (
+  { neighbours }: Pick<NaraView, "neighbours">,
+  hostName?: string,
+): readonly NeighbourView[] =>
+  neighbours.filter(({ name, online }) => online === "ONLINE" && isShownBeside(hostName, name));
 
 /** Returns a sentence with the number of visitors, including the user. */
 export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView[]): string =>
@@ -55,7 +60,7 @@ export function companyOf(myName: string, neighbours: readonly NeighbourView[]):
 /**
  * Returns the recent guests that are drawn asleep. They only fill the places that no visitor needs.
  *
- * @param myNames the user's guest, and the nara that the user has kept
+ * @param myNames the user's guest, the nara that the user has kept, and the host
  * @param present the names of the other naras that are online or still on the stage
  * @param places sleepers are added until this many other visitors are drawn
  */
@@ -88,8 +93,8 @@ const shownTypes: readonly News["type"][] = [
  * Returns the activity as a village may show it, or undefined if it must be hidden. The joke of a
  * tease is removed, because it can be arbitrary text.
  */
-export const shownPartOf = (news: News): News | undefined => {
-  const isShown = shownTypes.includes(news.type) && narasIn(news).every(isShownName);
+export const shownPartOf = (news: News, showsNara = isShownName): News | undefined => {
+  const isShown = shownTypes.includes(news.type) && narasIn(news).every((name) => showsNara(name));
   if (!isShown || news.mail !== undefined) return undefined;
   return news.type === "tease" ? { ...news, reason: "" } : news;
 };
@@ -116,27 +121,25 @@ export const sentenceIn = (
 interface VillageStatusInput {
   /** The activities of the last animation. */
   readonly played: readonly News[];
-  /** The text that results from the user's last action, if any. */
-  readonly actionText?: ShownText | undefined;
+  readonly hostName?: string | undefined;
+  /** The name of the nara that the user has kept. */
+  readonly shownAs?: string | undefined;
 }
 
 /**
- * Returns the status line, which is the first of these that applies:
- *
- * 1. The result of the user's last action.
- * 2. The description of the last animation, if its activity is less than a minute old.
- * 3. A hint about what the user can do.
+ * Returns the description of the last animation if its activity is less than a minute old, and
+ * otherwise a hint about what the user can do.
  */
 export const newsIn = (
   texts: VillageTexts,
   scene: Catalogue["scene"],
   { me, neighbours }: Pick<NaraView, "me" | "neighbours">,
-  { played, actionText }: VillageStatusInput,
+  { played, hostName, shownAs }: VillageStatusInput,
   nowMs: number,
   shownName: NameResolver,
 ): ShownText => {
-  if (actionText !== undefined) return actionText;
   if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
     return sentenceIn(texts, scene, played, me.name, shownName);
-  return neighboursIn({ neighbours }).length === 0 ? texts.nobodyMet : texts.chooseNara;
+  if (neighboursIn({ neighbours }, hostName).length > 0) return texts.chooseNara;
+  return hostName === undefined ? texts.nobodyMet : texts.youAre(shownName(shownAs ?? me.name));
 };
