@@ -240,7 +240,7 @@ test("the embed dialog previews each kind of embed, and copies the snippet that 
 
   for (const [choice, shown] of [
     ["My nara", shortName(ownName)],
-    ["A village", "1 reader here"],
+    ["Village", "1 reader here"],
   ] as const) {
     await page.bringToFront();
     await page.getByRole("button", { name: choice }).click();
