@@ -1,10 +1,17 @@
 /** The recent guests of a website sleep in its village (docs/explanation/embedding.md). */
 import { expect } from "@playwright/test";
 import { type TemporaryDataDir, temporaryDataDir } from "../../support/temporary-data-dir.ts";
+import { chromiumArgs } from "../support/chromium-args.ts";
 import { visit as openOwnPage, shortName } from "../support/nara-page.ts";
 import { startServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
+
+// A guest without storage cannot return, so it would not sleep.
+test.use({
+  launchOptions: ({ launchOptions }, use) =>
+    use({ ...launchOptions, args: chromiumArgs("partitioned") }),
+});
 
 let data: TemporaryDataDir;
 let website: Website;

@@ -1,5 +1,5 @@
 /** The host of a website village, and the village at any size (docs/how-to/embedding.md). */
-import { expect, type FrameLocator, type Page } from "@playwright/test";
+import { expect, type FrameLocator, type Page, type Request } from "@playwright/test";
 import { base58 } from "@scure/base";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import * as english from "../../../src/locales/en/village.ts";
@@ -15,11 +15,13 @@ import {
   newspaperStatusText,
   newspaperTopic,
 } from "../../../src/nara/services/presence/newspaper.ts";
+import { addressOf } from "../../../src/shared/addresses.ts";
 import { contrast } from "../../../src/shared/oklch.ts";
 import { createSeededRandom } from "../../../src/simulation/seeded-random.ts";
 import { isCompact } from "../../../src/ui/embed/village/places.ts";
 import { joinPlaza } from "../../server/support/plaza-client.ts";
 import { createScriptedNara } from "../../support/scripted-nara.ts";
+import { openView, shortName, visit } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
 import { boxOf, evaluateAll } from "../support/waiting-reads.ts";
@@ -120,6 +122,51 @@ test("a reader greets the host, is told if that fails, and can visit it", async 
   expect((await pat).status()).toBe(204);
   await expect(village.getByRole("status")).toHaveText("You said hello to Pim");
   await expect(village.locator(".host.greeted")).toBeVisible();
+});
+
+test("an owner's nara hosts a listed site, is drawn once when it is brought there, and sleeps when it is away", async ({
+  browser,
+  page,
+}) => {
+  const owner = await browser.newPage();
+  const name = await visit(owner, server.url);
+  await openView(owner, addressOf("embed", name));
+  await owner.getByLabel("Your sites").fill("localhost");
+  await owner.getByRole("button", { name: "Add site" }).click();
+  await expect(owner.getByText("The server has this list.")).toBeVisible();
+  const village = await open(page, `host="${name}"`);
+  await village.getByRole("button", { name: `${shortName(name)} lives here` }).click();
+  await expect(village.getByRole("status")).toContainText(`${shortName(name)} is awake`);
+  await village.getByRole("button", { name: "Back" }).click();
+
+  const reader = (await village.locator("li.me").getAttribute("data-nara")) ?? "";
+  await owner.goto(`${server.url}/readers/localhost`);
+  await owner.getByRole("button", { name: "Let's go" }).click();
+  await owner.getByRole("button", { name: shortName(reader) }).click();
+  await owner.getByRole("button", { name: "Wave" }).click();
+  await expect(village.getByRole("status")).toContainText(`${shortName(name)} waves at you`);
+  await expect(village.getByRole("listitem")).toHaveCount(2);
+  await expect(village.locator(".host:not(.asleep)")).toBeVisible();
+  await expect(village.getByText("1 reader here")).toBeVisible();
+
+  await owner.goto("about:blank");
+  await expect(village.locator(".host.asleep")).toBeVisible({ timeout: 70_000 });
+  await village.getByRole("button", { name: "Say hello" }).click();
+  await expect(village.getByRole("status")).toHaveText(`You said hello to ${shortName(name)}`);
+});
+
+test("the host's stream is open only while the village is in view", async ({ page }) => {
+  const village = await open(
+    page,
+    `village="example.com" host="${pim}" style="margin-bottom:300vh"`,
+  );
+  await expect(village.locator(".host")).toBeVisible();
+  const isStream = (request: Request): boolean => request.url().includes(`${pim}/news`);
+  await Promise.all([
+    page.waitForEvent("requestfailed", isStream),
+    page.evaluate(() => scrollTo(0, 2000)),
+  ]);
+  await Promise.all([page.waitForRequest(isStream), page.evaluate(() => scrollTo(0, 0))]);
 });
 
 test("a village whose host cannot be shown has residents, and the console says why", async ({
