@@ -1,5 +1,5 @@
 /** The recent guests of a website sleep in its village (docs/explanation/embedding.md). */
-import { expect } from "@playwright/test";
+import { chromium, expect } from "@playwright/test";
 import { type TemporaryDataDir, temporaryDataDir } from "../../support/temporary-data-dir.ts";
 import { chromiumArgs } from "../support/chromium-args.ts";
 import { visit as openOwnPage, shortName } from "../support/nara-page.ts";
@@ -25,8 +25,13 @@ test.afterAll(() => {
 });
 
 test("after a restart, a new reader finds an earlier guest asleep, but not a nara that was brought", async ({
-  browser,
+  launchOptions,
 }) => {
+  // Only a guest that its browser has stored can return, and so sleeps.
+  await using browser = await chromium.launch({
+    ...launchOptions,
+    args: chromiumArgs("partitioned"),
+  });
   const start = async () => {
     const server = await startServer("--residents", "1", ...data.options);
     website.html = `<script src="${server.url}/embed.js" async></script>`;

@@ -61,16 +61,20 @@ export function createGuestAdoption(
   createEffect(
     on(awaitedKey, (publicKey) => {
       if (publicKey === undefined) return;
-      const guest = v.safeParse(keptSchema, client.view.me);
-      if (!guest.success) return;
-      const subject = { name: guest.output.name, key: shortKeyOf(publicKey) };
-      onCleanup(subscribeToNara(subject, (atHome) => atHome && setKept(guest.output)));
+      const { name, id, aura, personality } = client.view.me;
+      const guest = { name, id, aura: { ...aura }, personality: { ...personality }, publicKey };
+      const subject = { name, key: shortKeyOf(publicKey) };
+      onCleanup(subscribeToNara(subject, (atHome) => atHome && setKept(guest)));
     }),
   );
 
   // This also completes an adoption that a closed tab has left half done.
   const hasKeptSoul = createMemo(() => keptKey() !== undefined && keptKey() === guestKey());
-  createEffect(on(hasKeptSoul, (has) => has && void feedback.request("startAnew", [])));
+  const replaceSoul = async (): Promise<void> => {
+    const replaced = await client.request("startAnew", []);
+    if (!replaced.ok) feedback.show(replaced.error);
+  };
+  createEffect(on(hasKeptSoul, (has) => has && void replaceSoul()));
 
   const earlier = kept();
   if (earlier !== undefined) {
@@ -116,7 +120,7 @@ function createKeptNara(village: string) {
     return stored.success ? stored.output : undefined;
   };
   const [kept, setKept] = createSignal(read());
-  listen(window, "storage", () => setKept(read()));
+  listen(window, "storage", (event: StorageEvent) => event.key?.endsWith(key) && setKept(read()));
   const store = (nara: KeptNara | undefined): void => {
     storage.write(key, nara && JSON.stringify(nara));
     setKept(nara);
