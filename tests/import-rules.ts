@@ -123,7 +123,7 @@ const naraFilesForPages = sources(
   "nara/identity/appearance.ts",
   "nara/web-api/quips.ts",
   "app/activity/(?:activity|journeys).ts",
-  "app/view/(?:absent-neighbour|album-items|view-parts).ts",
+  "app/view/(?:absent-neighbour|album-items|sleeping-guest|view-parts).ts",
   "app/base/(?:appearance-schema|characters|rounding).ts",
   "app/gate/(?:days|precedence|regulars|standing).ts",
   "app/services/dreams/places.ts",
@@ -319,7 +319,7 @@ export const importRules: Rule[] = [
     "the page gets display names from `NaraNames`",
     sources(
       "locales/",
-      "ui/(?!naras/names.ts|app/starting-screen.tsx|embed/frame.ts|embed/frame-actions.ts)",
+      "ui/(?!naras/names.ts|app/starting-screen.tsx|embed/frame.ts|embed/frame-actions.ts|embed/village/village-host.ts)",
     ),
     { path: sources("shared/display-name.ts"), dependencyTypesNot: [...erased] },
   ),

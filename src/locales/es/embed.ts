@@ -56,7 +56,7 @@ export const village: typeof english.village = {
   sleeperChosen: (name, ago) => phrase`${name} estuvo aquí ${plain(ago)}`,
   sleeperNamed: (name) => phrase`${name}, durmiendo`,
   hostChosen: {
-    awake: (name) => phrase`${name} está despierto`,
+    awake: (name) => phrase`${name} anda por aquí`,
     asleep: (name) => phrase`${name} está durmiendo`,
     unknown: (name) => phrase`Sin conexión con ${name}`,
   },

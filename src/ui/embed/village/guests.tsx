@@ -11,7 +11,6 @@ import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
-import { publicName } from "../../../shared/display-name.ts";
 import { embedPathOf } from "../../../shared/embed-paths.ts";
 import { gameResult } from "../../activity/action-results.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
@@ -192,7 +191,7 @@ export const Guests = (props: GuestsProps) => {
     feedback.send(
       async () =>
         (await host.greet())
-          ? { ok: true, value: publicName(host.nara) }
+          ? { ok: true, value: host.shownName }
           : { ok: false, error: texts.notGreeted },
       (name) => {
         pat(host.nara.name);
@@ -245,9 +244,9 @@ export const Guests = (props: GuestsProps) => {
     choice()?.isAsleep
       ? texts.sleeperChosen(shownName(name), common.timeAgo(now(), lastSeenAtMs))
       : texts[shown.isGuest(name) ? "guestChosen" : "residentChosen"](shownName(name));
-  const introduceHost = ({ nara, isConnected }: VillageHost): ShownText =>
+  const introduceHost = ({ shownName, isConnected }: VillageHost): ShownText =>
     texts.hostChosen[isConnected ? (hostNara()?.isOnline ? "awake" : "asleep") : "unknown"](
-      publicName(nara),
+      shownName,
     );
   /** Returns the selected nara, unless the status line has something else to say. */
   const described = <Nara,>(nara: Nara) => (urgentText() === undefined ? nara : undefined);
@@ -275,6 +274,7 @@ export const Guests = (props: GuestsProps) => {
         company={company()}
         shownAs={props.shownAs}
         host={hostNara()}
+        hostName={props.host?.shownName}
         isHostGreeted={isHostGreeted()}
         isWaving={props.isWaving}
         chosenName={chosenHere()}

@@ -114,8 +114,8 @@ test("the visitor count includes the user's own nara and excludes residents", ()
 });
 
 test("a host replaces the residents, and is no reader even if its owner brings it", () => {
-  const neighbours = ["calm-owl", "shy-cat-007", fox.name].map((name) => ({ ...fox, name }));
+  const neighbours = ["calm-owl", "calm-cat-007", fox.name].map((name) => ({ ...fox, name }));
   const shown = neighboursIn({ neighbours }, fox.name);
-  expect(shown.map(({ name }) => name)).toEqual(["shy-cat-007"]);
+  expect(shown.map(({ name }) => name)).toEqual(["calm-cat-007"]);
   expect(hereText(villageTexts, shown)).toBe("2 readers here");
 });

@@ -5,12 +5,14 @@
 
 import { type Accessor, createSignal } from "solid-js";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
+import { publicName, type ShownName } from "../../../shared/display-name.ts";
 import type { EmbedSubject } from "../../../shared/embed-paths.ts";
 import { subscribeToNara } from "../../navigation/embedding.ts";
 import { followWhileInView, sendPat } from "../shown-nara.ts";
 
 export interface VillageHost {
   readonly nara: EmbeddedNara;
+  readonly shownName: ShownName;
   readonly subject: EmbedSubject;
   /** False while its state may be outdated. */
   readonly isConnected: boolean;
@@ -45,7 +47,15 @@ export function followHost(
   followWhileInView(
     asked,
     (nara) => {
-      setHost(nara && { nara, subject, isConnected: true, greet: () => sendPat(asked) });
+      setHost(
+        nara && {
+          nara,
+          shownName: publicName(nara),
+          subject,
+          isConnected: true,
+          greet: () => sendPat(asked),
+        },
+      );
       if (!nara && !isExplained) void explainAbsence(asked).then(warn);
       isExplained = !nara;
     },

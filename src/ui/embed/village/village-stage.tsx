@@ -5,7 +5,7 @@ import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
 import type { EmbeddedNara, NeighbourView } from "../../../app/view/view.ts";
 import { phrase, type ShownText } from "../../../locales/phrase.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
-import { type NameResolver, publicName } from "../../../shared/display-name.ts";
+import type { NameResolver, ShownName } from "../../../shared/display-name.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import type { ScenePage } from "../../features/scene/scene-player.ts";
@@ -53,6 +53,7 @@ interface VillageStageProps {
   readonly company: Company | undefined;
   readonly shownAs: CreatureAppearance | undefined;
   readonly host: EmbeddedNara | undefined;
+  readonly hostName: ShownName | undefined;
   readonly isHostGreeted: boolean;
   readonly isWaving: boolean | undefined;
   readonly chosenName: string | undefined;
@@ -111,7 +112,7 @@ export const VillageStage = (props: VillageStageProps) => {
     );
   };
   const Host = (host: { readonly nara: EmbeddedNara }) => {
-    const caption = () => texts.residentChosen(publicName(host.nara));
+    const caption = () => (props.hostName ? texts.residentChosen(props.hostName) : "");
     return (
       <VillageNara
         name={host.nara.name}

@@ -1,8 +1,8 @@
 /** On the Home of a kept nara: the link back to its website, and the offer to befriend the host. */
 
 import { createSignal, onCleanup, Show } from "solid-js";
+import { browserBadge } from "../../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
-import { browserBadge } from "../../../nara/identity/flair.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
