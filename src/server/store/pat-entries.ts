@@ -16,6 +16,7 @@ import {
   type ApiResult,
   apiLimits,
   apiMethods,
+  siteSchema,
 } from "../../app/base/server-api.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -31,8 +32,10 @@ const storedSchema = v.union([apiMethods["pats.sync"].result, v.number()]);
 /** Each conflict means that another writer has succeeded, so few attempts are needed. */
 const maxAttempts = 20;
 
+/** @param text anybody's claim. `parseSite` is not linear in its length, so that is checked first */
 function findListing({ sites }: PatEntry, text: string | undefined): string | undefined {
-  const parsed = parseSite(text ?? "");
+  if (!v.is(siteSchema, text)) return undefined;
+  const parsed = parseSite(text);
   return parsed.ok ? sites.find(({ site }) => site === parsed.value.site)?.id : undefined;
 }
 

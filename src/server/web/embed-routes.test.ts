@@ -87,6 +87,17 @@ test("a site that shows its host keeps the list alive, and other sites do not", 
   expect(await pats.isHostOf("alice", blog.site)).toBe(false);
 });
 
+test("a reader's site is parsed only if it has the form and the length of a host name", async () => {
+  const { pats, sync } = startCounting();
+  await sync("alice", { sites: [blog] });
+  const texts = [" ".repeat(15_000), "www.".repeat(100), "https://"].map((it) => it + blog.site);
+  for (const text of texts) {
+    expect(await pats.isHostOf("alice", text)).toBe(false);
+    await pats.add("alice", text, text);
+  }
+  expect((await sync("alice")).tallies.map(({ listing }) => listing)).toEqual([undefined]);
+});
+
 test("the count that an earlier release has stored goes on", async () => {
   const { store, pats, countOf } = startCounting();
   await store.table(tables.pats).put("alice", utf8("7"));

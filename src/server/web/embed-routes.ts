@@ -35,8 +35,9 @@ const minPollIntervalMs = 1000;
 
 /**
  * Creates the route `GET /embed/NAME/news`, which streams a nara's state as server-sent events. The
- * data of each event is an `EmbeddedNara`, or null while no resident has met the nara, or
- * if `?key=` names another one, or if its owner has not listed `?site=`. Each is preceded by a `time` event with the server's time in Unix milliseconds.
+ * data of each event is an `EmbeddedNara`. It is null while no resident has met the nara, if `?key=`
+ * names another one, or if its owner has not listed `?site=`. Each is preceded by a `time` event with
+ * the server's time in Unix milliseconds.
  */
 export function createEmbedNews(
   { clock, findNara }: EmbedDeps,
