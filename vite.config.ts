@@ -6,7 +6,7 @@
 
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { build, defineConfig, type EnvironmentOptions, type Plugin } from "vite";
+import { build, defineConfig, type EnvironmentOptions, normalizePath, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
 import { writeLicences } from "./scripts/licences-plugin.ts";
@@ -26,6 +26,9 @@ import { privacyFile } from "./src/shared/privacy-file.ts";
 
 /** Injects the build id into src/shared/build-id.ts. */
 const define = { injectedBuildId: computeBuildId(process.env.VITE_PLAZA_URL) };
+
+/** Absolute, because the checkout itself may lie under a folder `src/nara`. */
+const coreFolder = `${normalizePath(resolve("src/nara"))}/`;
 
 let builtPage = "";
 /** Builds the service worker, and injects the page, and the URLs and hashes of all files. */
@@ -148,7 +151,8 @@ export default defineConfig({
           input: "village.html",
           // The core has no global state, so what the village does not call can be left out.
           treeshake: {
-            moduleSideEffects: [{ test: /[\\/]src[\\/]nara[\\/]/, sideEffects: false }],
+            moduleSideEffects: (id) =>
+              normalizePath(id).startsWith(coreFolder) ? false : undefined,
           },
         },
       },
