@@ -140,3 +140,15 @@ export function subscribeToNara(
     stream.close();
   };
 }
+
+/** Like `subscribeToNara`, but only for the first state. */
+export function lookUpNara(
+  subject: EmbedSubject,
+  onState: (nara: EmbeddedNara | null) => void,
+): Cancel {
+  const stop = subscribeToNara(subject, (nara) => {
+    stop();
+    onState(nara);
+  });
+  return stop;
+}

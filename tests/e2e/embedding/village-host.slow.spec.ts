@@ -156,10 +156,8 @@ test("an owner's nara hosts a listed site, is drawn once when it is brought ther
 });
 
 test("the host's stream is open only while the village is in view", async ({ page }) => {
-  const village = await open(
-    page,
-    `village="example.com" host="${pim}" style="margin-bottom:300vh"`,
-  );
+  await treatSiteAsListed(page);
+  const village = await open(page, `host="${pim}" style="margin-bottom:300vh"`);
   await expect(village.locator(".host")).toBeVisible();
   const isStream = (request: Request): boolean => request.url().includes(`${pim}/news`);
   await Promise.all([
@@ -174,6 +172,7 @@ test("a village whose host cannot be shown has residents, and the console says w
 }) => {
   for (const [attributes, reason] of [
     [`host="${pim}"`, "its owner has not listed localhost"],
+    [`host="${pim}" village="example.com"`, "its owner has not listed localhost"],
     [`host="${pim}" nara-key="AAAAAAAAAAAAAAAA"`, "nara-key is not the key"],
     ['host="nobody"', "the server does not know it"],
   ] as const) {

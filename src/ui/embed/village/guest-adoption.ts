@@ -20,7 +20,7 @@ import { createPageStorage, parseJson } from "../../browser/page-storage.ts";
 import type { CommandFeedback } from "../../components/feedback.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { newLinkCode, sendSoul } from "../../features/devices/link-code.ts";
-import { subscribeToNara } from "../../navigation/embedding.ts";
+import { lookUpNara, subscribeToNara } from "../../navigation/embedding.ts";
 import { openKeepLink } from "../../navigation/keep-link.ts";
 import type { GuestPage } from "./guest-page.ts";
 
@@ -79,8 +79,7 @@ export function createGuestAdoption(
   const earlier = kept();
   if (earlier !== undefined) {
     const subject = { name: earlier.name, key: shortKeyOf(earlier.publicKey) };
-    const stop = subscribeToNara(subject, (atHome) => {
-      stop();
+    const stop = lookUpNara(subject, (atHome) => {
       if (keptKey() !== earlier.publicKey) return;
       if (atHome === null) setKept(undefined);
       else if (v.is(keptSchema, atHome)) setKept(v.parse(keptSchema, atHome));

@@ -197,7 +197,8 @@ const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const query = new URLSearchParams(location.search);
 const villageHost = followHost(
   { name: query.get("host") ?? "", key: query.get("key") ?? undefined, site: siteOfFrame(window) },
-  village === previewVillage,
+  // Any website can join the preview's village, but only the app has the iframe's origin.
+  village === previewVillage && document.referrer.startsWith(`${location.origin}/`),
 );
 void loadVillageCatalogue(languageOfFrame(window)).then((catalogue) => {
   const worker = { url: workerUrl, name: guestWorkerName(village) };

@@ -7,7 +7,7 @@ import { type Accessor, createSignal } from "solid-js";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
 import { publicName, type ShownName } from "../../../shared/display-name.ts";
 import type { EmbedSubject } from "../../../shared/embed-paths.ts";
-import { subscribeToNara } from "../../navigation/embedding.ts";
+import { lookUpNara } from "../../navigation/embedding.ts";
 import { followWhileInView, sendPat } from "../shown-nara.ts";
 
 export interface VillageHost {
@@ -21,7 +21,7 @@ export interface VillageHost {
 }
 
 /** How long the readers wait for the host. If it comes later, it joins them. */
-const patienceMs = 4000;
+const hostTimeoutMs = 4000;
 
 /**
  * Follows the host that the iframe's address names. The accessor returns null if there is none, and
@@ -61,7 +61,7 @@ export function followHost(
     },
     () => setHost((known) => (known ? { ...known, isConnected: false } : null)),
   );
-  setTimeout(() => setHost((known) => known ?? null), patienceMs);
+  setTimeout(() => setHost((known) => known ?? null), hostTimeoutMs);
   return host;
 }
 
@@ -72,9 +72,4 @@ async function explainAbsence({ name, key, site }: EmbedSubject): Promise<string
 }
 
 const isKnown = (subject: EmbedSubject): Promise<boolean> =>
-  new Promise((resolve) => {
-    const stop = subscribeToNara(subject, (nara) => {
-      stop();
-      resolve(Boolean(nara?.aura.primary));
-    });
-  });
+  new Promise((resolve) => lookUpNara(subject, (nara) => resolve(Boolean(nara?.aura.primary))));

@@ -6,7 +6,7 @@ import type { EmbeddedNara } from "../../../app/view/view.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { subscribeToNara } from "../../navigation/embedding.ts";
+import { lookUpNara } from "../../navigation/embedding.ts";
 import { websiteIn } from "../../navigation/keep-link.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
 
@@ -22,13 +22,7 @@ export const WayBack = (props: { readonly query: string }) => {
 
   // A website can name any host. The server gives only one whose owner has listed the website.
   const [host, setHost] = createSignal<EmbeddedNara | null>(null);
-  if (name !== undefined) {
-    const stop = subscribeToNara({ name, key, site: site.hostname }, (nara) => {
-      stop();
-      setHost(nara);
-    });
-    onCleanup(stop);
-  }
+  if (name !== undefined) onCleanup(lookUpNara({ name, key, site: site.hostname }, setHost));
   const mayAsk = ({ publicKey, flair }: EmbeddedNara): boolean => {
     const { me, friends } = client.view;
     return (
