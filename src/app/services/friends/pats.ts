@@ -1,6 +1,5 @@
 /**
- * Pats, and the sites on which the user shows the nara (docs/explanation/embedding.md). A pat is an
- * anonymous greeting from someone who views this nara on a shared page or in an embed.
+ * Pats, and the sites on which the user shows the nara (docs/explanation/embedding.md).
  *
  * The server's tallies only grow, and this service copies them. The records of a tally have its count
  * as their timestamp, so the highest count wins on all devices, in any order.
