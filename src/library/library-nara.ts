@@ -20,6 +20,7 @@ import { connectivityService } from "../app/services/connectivity.ts";
 import { markEstablished } from "../app/services/established-name.ts";
 import { invitationTtlMs } from "../app/services/friends/contacts.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
+import { patsService } from "../app/services/friends/pats.ts";
 import { gateService } from "../app/services/gate.ts";
 import { naraCacheService } from "../app/services/nara-cache.ts";
 import { oneDeviceService } from "../app/services/one-device.ts";
@@ -291,6 +292,7 @@ const libraryServices = [
   storedNoteService,
   preferencesService,
   friendsService,
+  patsService,
   backupService,
   unreadableRecordsService,
   rockPaperScissorsService,

@@ -64,6 +64,16 @@ test("a bot restarts from its folder, and answers each letter that arrived meanw
   expect(onFriend).not.toHaveBeenCalled();
 });
 
+test("a bot's view has its pats", async () => {
+  const bot = await naraForTest();
+  await bot.start();
+  const pat = () => fetch(`${server.url}/embed/${bot.name}/pat`, { method: "POST" });
+  await eventually(async () => expect((await pat()).status).toBe(204));
+  await eventually(() =>
+    expect(bot.view().friends).toMatchObject({ patCount: 1, pats: [{ count: 1, isRead: false }] }),
+  );
+});
+
 test("a letter whose listener fails is logged, and emitted again after a restart from the soul", async () => {
   const log = vi.fn();
   const { bot, user } = await startFriends({ log });
