@@ -247,6 +247,7 @@ test("the embed dialog previews each kind of embed, and copies the snippet that 
     await expect(page.getByRole("dialog")).toContainText("nicknames");
     const preview = page.frameLocator("dialog nara-embed iframe").locator("main");
     await expect(preview).toContainText(shown);
+    await expect(preview.locator(".host")).toHaveCount(choice === "Village" ? 1 : 0);
     await expect(preview.getByRole("button", { name: "Keep this nara" })).toHaveCount(0);
     await page.getByRole("button", { name: "Copy", exact: true }).click();
     await expect(page.getByRole("button", { name: "Copied" })).toBeVisible();
