@@ -145,11 +145,11 @@ for (const engineName of engineNames) {
       const reader = await open(website.url);
       const card = () => read(reader, `${inEmbed("#card:popover-open")}.textContent`);
       for (const [scheme, background] of [
-        ["normal", [255, 250, 240]],
-        ["normal", [16, 18, 22]],
-        ["dark", [24, 8, 40]],
+        ["color: black", [255, 250, 240]],
+        ["color: white", [16, 18, 22]],
+        ["color-scheme: dark", [24, 8, 40]],
       ] as const) {
-        website.html = `<style>html { color-scheme: ${scheme}; background: rgb(${background}) }</style>${snippet}`;
+        website.html = `<style>html { ${scheme}; background: rgb(${background}) }</style>${snippet}`;
         await reader.reload();
         await scrollToEmbed(reader);
         await expect

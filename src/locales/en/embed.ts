@@ -19,7 +19,7 @@ export const frame = {
   sayHello: "Say hello",
   helloSent: "You said hello.",
   helloLost: "Your hello didn't arrive. Try again.",
-  clout: (points: string) => `clout ${points}, say its village's residents`,
+  clout: (points: string) => `clout ${points}, say the residents`,
   touch: (name: ShownName) => `Pat ${name}`,
   unnamedTarget: "my friend",
   /** What a sleeping nara says when a visitor pats it, by temperament. */

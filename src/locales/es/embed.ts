@@ -13,7 +13,7 @@ export const frame: typeof english.frame = {
   sayHello: "Di hola",
   helloSent: "Has dicho hola.",
   helloLost: "Tu saludo no ha llegado. Inténtalo de nuevo.",
-  clout: (points) => `fama ${points}, según los residentes de su aldea`,
+  clout: (points) => `fama ${points}, según los residentes`,
   touch: (name) => `Acariciar a ${name}`,
   unnamedTarget: "mi colega",
   stirring: {

@@ -239,8 +239,10 @@ export const embedding: typeof english.embedding = {
   searching: "Buscando a este nara…",
   unknown: "Ahora mismo no se encuentra a este nara, así que no se puede insertar.",
   pasteMarkdown: "Markdown, para un README",
-  aboutBadge: "La fama es la opinión de los residentes de su aldea.",
+  aboutBadge:
+    "La insignia muestra la fama del nara: su reputación entre los residentes de la aldea.",
   aboutHost: "El nara aparece en el centro en las webs que haya añadido quien lo cuida.",
+  aboutOwnHost: "Añade tu web más abajo; si no, tu nara no aparecerá en su aldea.",
   offline: "La vista previa necesita conexión.",
   paste: "Pega esto en tu web",
   noNicknames: "Las webs nunca muestran apodos, porque nadie revisa lo que la gente escribe.",

@@ -30,11 +30,10 @@ const notices = [
   "request",
   "present",
   "postcard",
-  "website",
 ] as const;
 /** Once a question is shown, no other question replaces it. */
 const questions = ["name", "notifications", "recovery", "install"] as const;
-const suggestions = ["pat", "nap", "clout"] as const;
+const suggestions = ["website", "pat", "nap", "clout"] as const;
 type Claim = (typeof notices | typeof questions | typeof suggestions)[number];
 
 interface NoticeSlot {

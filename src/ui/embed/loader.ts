@@ -204,7 +204,19 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#spacer.style.height = `${height}px`;
   }
 
+  /** Many dark pages declare no colour scheme. Their light text tells a bare embed what is behind it. */
+  #inferColorScheme(): void {
+    const { color, colorScheme } = getComputedStyle(this);
+    // The browser converts the colour, whatever its notation.
+    this.#spacer.style.color = `lch(from ${color} l 0 0)`;
+    const lightness = Number.parseFloat(getComputedStyle(this.#spacer).color.slice("lch(".length));
+    const isDark = this.matches("[look=bare]") && colorScheme === "normal" && lightness > 60;
+    for (const { style } of [this.#frame, ...this.#card.elements])
+      style.colorScheme = isDark ? "dark" : "";
+  }
+
   #postToFrame(action?: ToFrame["action"]): void {
+    this.#inferColorScheme();
     const style = getComputedStyle(this.#frame);
     const theme = Object.fromEntries(
       Object.entries(probes).map(([name, probe]) => [

@@ -31,6 +31,7 @@ const iframeOn = (page: Page) => page.frameLocator("nara-embed iframe");
 const me = (page: Page) => iframeOn(page).locator("li.me");
 const keepButton = (page: Page) => iframeOn(page).getByRole("button", { name: "Keep this nara" });
 const warning = (page: Page) => page.getByText("Someone who fakes this link");
+const skipName = (home: Page) => home.getByRole("button", { name: "Skip", exact: true }).click();
 
 /** Opens the website, and returns the name of the guest. */
 async function visit(page: Page): Promise<string> {
@@ -90,17 +91,18 @@ test("a website greets a kept nara in every tab and shows it to nobody else, unt
   await expect(me(page)).toContainText(shortName(standIn));
 });
 
-test("Home links back to the website until that is dismissed", async () => {
+test("Home links back to the website until that is dismissed, but asks its questions first", async () => {
   const page = await newPage();
   const name = await visit(page);
   const home = await keep(page, name);
   const back = home.getByRole("link", { name: `Back to ${new URL(website.url).host}` });
   await expect(back).toHaveAttribute("href", website.url);
   await home.reload();
+  await skipName(home);
   await expect(back).toBeVisible();
   await home.getByRole("button", { name: "Dismiss" }).click();
   await home.reload();
-  await expect(home.getByRole("button", { name: "Skip", exact: true })).toBeVisible();
+  await expectOwnName(home, name);
   await expect(back).toHaveCount(0);
 });
 
@@ -114,6 +116,7 @@ test("Home offers to befriend a host who is asleep, once the host has listed the
   const ask = home.getByRole("button", { name: /^Ask its host/ });
   const answer = home.waitForResponse(/\/news\?site=localhost$/);
   await home.reload();
+  await skipName(home);
   await answer;
   await expect(home.getByRole("link", { name: /^Back to/ })).toBeVisible();
   await expect(ask).toHaveCount(0);

@@ -3,7 +3,9 @@ import { expect, type Page } from "@playwright/test";
 import fc from "fast-check";
 import { openLink } from "../../../bench/page/slow-link.ts";
 import type { EmbeddedNara } from "../../../src/app/view/view.ts";
+import { addressOf } from "../../../src/shared/addresses.ts";
 import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
+import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
 import { boxOf } from "../support/waiting-reads.ts";
@@ -124,6 +126,44 @@ test("if the iframe is blocked, the picture of any snippet fits the element", as
   }
 });
 
+test("a bare nara follows the page's colour scheme, or else the colour of its text", async ({
+  page,
+}) => {
+  await openWebsite(page, bare());
+  for (const [style, scheme] of [
+    ["color:#dde", "dark"],
+    ["color:#555", "light"],
+    ["color:oklch(0.9 0.02 250)", "dark"],
+    ["color:white;color-scheme:light", "light"],
+    ["color:black;color-scheme:dark", "dark"],
+    ["", "light"],
+  ] as const) {
+    await page.locator("body").evaluate((body, text) => body.setAttribute("style", text), style);
+    await expect(iframeOn(page).locator("html"), style).toHaveCSS("color-scheme", scheme);
+    await expect(page.locator("#card"), style).toHaveCSS(
+      "color-scheme",
+      scheme === "dark" ? "dark" : /light|normal/,
+    );
+  }
+});
+
+test("the choices of the sheet stay in place, and a village asks its owner for a site", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openView(page, addressOf("embed", await visitAfterBirth(page, server.url)));
+  const choice = (name: string) => page.getByRole("dialog").getByText(name, { exact: true });
+  await choice("Badge").click();
+  const { y } = await boxOf(choice("Badge"));
+  await choice("Village").click();
+  const reminder = page.getByText("Add your site below");
+  await expect(reminder).toBeVisible();
+  expect((await boxOf(choice("Badge"))).y).toBe(y);
+  await page.getByLabel("Your sites").fill("blog.example");
+  await choice("Add site").click();
+  await expect(reminder).toHaveCount(0);
+});
+
 test("in each corner, the card opens in the window, beside the nara, and moves nothing", async ({
   page,
 }) => {
@@ -144,7 +184,7 @@ test("in each corner, the card opens in the window, beside the nara, and moves n
     const nara = await boxOf(page.locator("nara-embed"));
     await page.getByRole("button", { name: longName }).click();
     await expect(card).toBeInViewport({ ratio: 1 });
-    await expect(card).toContainText("clout 11, say its village's residents");
+    await expect(card).toContainText("clout 11, say the residents");
     const { x, y, width, height } = await boxOf(card);
     const isBeside =
       x >= nara.x + 64 || x + width <= nara.x || y >= nara.y + 64 || y + height <= nara.y;

@@ -50,6 +50,17 @@ test("the host stands in the middle, larger than its guests, however many come",
   );
 });
 
+test("a guest's name ends above the host's, which may be as wide as the stage", () => {
+  fc.assert(
+    fc.property(stages, counts, lineHeights, (stage, count, lineHeight) => {
+      const { host, guests, hasNames } = placeNaras(stage, count, true, lineHeight);
+      fc.pre(hasNames);
+      return guests.every(({ bottom }) => bottom - lineHeight >= host!.bottom - rounding);
+    }),
+    options,
+  );
+});
+
 test("the smallest village shows one nara, and one of the usual size a crowd", () => {
   const smallest = { width: 64, height: 64 };
   expect(isCompact(smallest)).toBe(true);

@@ -68,7 +68,7 @@ export function placeNaras(stage: Size, count: number, hasHost: boolean, lineHei
     return { host, guests: centred(rows, middle, front + size), gap: rows.gap, front, hasNames };
   }
   // The guests alternate between the host's sides, and stand back so that their names clear its own.
-  const [inner, back] = [0.45 * size, hasNames ? 0.7 * lineHeight : 0];
+  const [inner, back] = [0.45 * size, hasNames ? lineHeight : 0];
   const side = { width: width / 2 - inner, height: height - back };
   const rows = fitRows(side, Math.ceil(count / 2), maxSize, 0);
   const guests = Array.from({ length: Math.min(count, 2 * rows.count) }, (_, at) => {

@@ -149,7 +149,9 @@ export const VillageStage = (props: VillageStageProps) => {
     ) as HTMLElement,
     stage.things,
   );
-  const ground = (): number => stage.room().top + stage.room().height - places().front / 2;
+  // The edge of the landscape must not run through the host's name.
+  const ground = (): number =>
+    stage.room().top + stage.room().height - places().front * (props.host ? 1 : 0.5);
   return (
     <>
       <Show when={props.scenery}>

@@ -84,7 +84,8 @@ const Choice = (props: {
       : villageSnippet(location.origin, texts.villageLink, props.nara, look());
   });
   const notes = (): readonly string[] => {
-    if (kind() === "village") return [texts.aboutVillage, texts.aboutHost];
+    if (kind() === "village")
+      return props.isMine ? [texts.aboutVillage] : [texts.aboutVillage, texts.aboutHost];
     if (kind() === "badge") return [texts.aboutBadge];
     if (props.isMine) return [texts.noNicknames, texts.sleepsWhileClosed, pats()];
     return props.isPerson ? [texts.noNicknames, texts.sleepsWhileClosed] : [];
@@ -119,6 +120,9 @@ const Choice = (props: {
       <SnippetField label={texts.paste} text={snippet()} />
       <Show when={kind() === "badge"}>
         <SnippetField label={texts.pasteMarkdown} text={badge().markdown} />
+      </Show>
+      <Show when={kind() === "village" && props.isMine && client.view.sites.all.length === 0}>
+        <p class="notice">{texts.aboutOwnHost}</p>
       </Show>
       <p class="help">{notes().join(" ")}</p>
       {props.isMine && <Sites />}
