@@ -95,6 +95,9 @@ test("the host appears before the reader's nara, stays in its place, and replace
   const host = village.getByRole("button", { name: "Pim lives here" });
   await expect(village.getByRole("listitem")).toHaveCount(1);
   const place = await boxOf(host);
+  await host.click();
+  await expect(village.getByRole("status")).toContainText("Pim is awake");
+  await village.getByRole("button", { name: "Back" }).click();
   releaseWorker();
   await expect(village.getByRole("status")).toContainText("You're");
   await expect(village.getByText("1 reader here")).toBeVisible();

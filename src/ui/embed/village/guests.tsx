@@ -165,13 +165,13 @@ export const Guests = (props: GuestsProps) => {
     setChoice(name === chosenName() ? undefined : { name, isAsleep });
   };
   const tap = (name: string, isAsleep: boolean): void => {
-    const me = shownMe();
     pat(name);
-    if (name !== company()?.me.name) choose(name, isAsleep);
-    else
+    if (name === company()?.me.name) {
+      const me = shownMe();
       feedback.show(
         touch.withName(shownName(me.name), touchReaction(touch, me.personality, "pat", pats++)),
       );
+    } else choose(name, isAsleep);
     if (!props.isCompact) return;
     setOpen(true);
     focusActions();
