@@ -10,6 +10,7 @@ import type { BenchOptions } from "./support/options.ts";
 /** Groups are imported lazily, so that one group does not load the libraries of the others. */
 const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promise<void> }>>([
   ["page", () => import("./page/run.ts")],
+  ["features", () => import("./features/run.ts")],
   ["tasks", () => import("./tasks/run.ts")],
   ["attacks", () => import("./attacks/run.ts")],
   ["villages", () => import("./villages/run.ts")],

@@ -9,7 +9,7 @@ import { withChromium } from "../support/chromium.ts";
 import { printMeasurement } from "../support/report.ts";
 import { openLink } from "./slow-link.ts";
 
-type Snippets = typeof import("../../src/ui/navigation/embedding.ts");
+export type Snippets = typeof import("../../src/ui/navigation/embedding.ts");
 
 /** @param checkout another built checkout, whose own snippets are the baseline */
 export async function reportEmbeds(checkout: string | undefined): Promise<void> {
@@ -31,12 +31,17 @@ export async function reportEmbeds(checkout: string | undefined): Promise<void> 
   });
 }
 
-async function measureEmbeds(browser: Browser, checkout: string) {
+/** Loads the code with which a checkout writes its snippets. */
+export async function loadSnippets(checkout: string): Promise<Snippets> {
   // A baseline may have the module in another folder.
   const files = readdirSync(resolve(checkout, "src/ui"), { recursive: true, encoding: "utf8" });
   const path = files.find((file) => basename(file) === "embedding.ts");
   if (path === undefined) throw new Error(`${checkout} has no embedding.ts in src/ui`);
-  const { module: snippets } = await runnerImport<Snippets>(resolve(checkout, "src/ui", path));
+  return (await runnerImport<Snippets>(resolve(checkout, "src/ui", path))).module;
+}
+
+async function measureEmbeds(browser: Browser, checkout: string) {
+  const snippets = await loadSnippets(checkout);
   const server = await startBuiltServer([], [], checkout);
   const link = await openLink(server.port, { bitsPerS: Number.POSITIVE_INFINITY, roundTripMs: 0 });
   const website = await startWebsite();

@@ -9,6 +9,8 @@ export interface BuiltServer extends Program {
   readonly port: number;
   /** The URL of the page. */
   readonly url: string;
+  /** How long the process took to print its address. */
+  readonly startMs: number;
   /** Starts a new process with the same ports and options. Call it after the server has stopped. */
   startAgain(): Promise<BuiltServer>;
 }
@@ -32,13 +34,14 @@ export async function startBuiltServer(
   const url = `http://127.0.0.1:${port}`;
   const startAgain = async (): Promise<BuiltServer> => {
     const data = temporaryDataDir(options);
+    const spawnedMs = performance.now();
     const server = await startProgram(
       process.execPath,
       [...args, ...data.options],
       /http:\/\/[^\s/]+:\d+/,
     );
     void server.ended.then(data.remove);
-    return { ...server, port, url, startAgain };
+    return { ...server, port, url, startMs: performance.now() - spawnedMs, startAgain };
   };
   return startAgain();
 }

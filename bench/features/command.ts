@@ -1,0 +1,109 @@
+/** The rows of the `nara-tab` command, on a week-old village with many stored users. */
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
+import { addStoredUsers, userName } from "./stored-users.ts";
+import { type Interface, type Row, timeOf } from "./table.ts";
+
+interface Session {
+  readonly checkout: string;
+  readonly dataDir: string;
+  /** A folder for other files. */
+  readonly folder: string;
+  /** Runs from the row that starts it. */
+  server?: BuiltServer;
+}
+
+/** Returns the milliseconds for which a Node process runs, and fails if the process does. */
+export const runNode = (args: readonly string[]): Promise<number> =>
+  timeOf(() => promisify(execFile)(process.execPath, args));
+
+const runCommand = ({ checkout }: Session, ...args: string[]): Promise<number> =>
+  runNode([`${checkout}/dist/server/main.js`, ...args]);
+
+const onData =
+  (...args: string[]): Row<Session>["measure"] =>
+  (session) =>
+    runCommand(session, ...args, "--data-dir", session.dataDir);
+
+const exportFile = ({ folder }: Session): string => join(folder, "export");
+
+export const command: Interface<Session> = {
+  async withSession(checkout, input, work) {
+    const { dataDir } = await input.copyVillage();
+    await addStoredUsers(dataDir, input.size.users);
+    const session: Session = { checkout, dataDir, folder: input.newFolder() };
+    await work(session).finally(() => session.server?.stop());
+  },
+  rows: [
+    { feature: "--help", maxRatio: 2, growth: "none", measure: onData("--help") },
+    {
+      feature: "the first command after an upgrade",
+      maxRatio: 60,
+      growth: "linear",
+      isOnce: true,
+      measure: onData("status"),
+    },
+    { feature: "status", maxRatio: 4, growth: "none", measure: onData("status") },
+    { feature: "reports", maxRatio: 4, growth: "none", measure: onData("reports") },
+    { feature: "inspect", maxRatio: 4, growth: "none", measure: onData("inspect", userName(1)) },
+    {
+      feature: "block",
+      maxRatio: 6,
+      growth: "none",
+      isOnce: true,
+      measure: onData("block", userName(2)),
+    },
+    {
+      feature: "erase",
+      maxRatio: 6,
+      growth: "none",
+      isOnce: true,
+      measure: onData("erase", userName(3), "--yes"),
+    },
+    { feature: "sweep", maxRatio: 40, growth: "linear", isOnce: true, measure: onData("sweep") },
+    {
+      feature: "export",
+      maxRatio: 40,
+      growth: "linear",
+      isOnce: true,
+      measure: (session) => onData("export", exportFile(session))(session),
+    },
+    {
+      feature: "import",
+      maxRatio: 60,
+      growth: "linear",
+      isOnce: true,
+      measure: (session) =>
+        runCommand(session, "import", exportFile(session), "--data-dir", `${session.folder}/data`),
+    },
+    {
+      feature: "a start, until the address is printed",
+      maxRatio: 20,
+      growth: "none",
+      isOnce: true,
+      measure: async (session) => {
+        session.server = await startBuiltServer(
+          ["--data-dir", session.dataDir],
+          [],
+          session.checkout,
+        );
+        return session.server.startMs;
+      },
+    },
+    {
+      feature: "health",
+      maxRatio: 3,
+      growth: "none",
+      measure: (session) => runCommand(session, "health", "--port", `${session.server?.port}`),
+    },
+    {
+      feature: "doctor --quick",
+      maxRatio: 40,
+      growth: "none",
+      isOnce: true,
+      measure: (session) => runCommand(session, "doctor", `${session.server?.url}`, "--quick"),
+    },
+  ],
+};

@@ -1,0 +1,66 @@
+/** The inputs of the table. Each is written on first use, in a format that earlier builds open. */
+import { cpSync, mkdtempSync } from "node:fs";
+import { join } from "node:path";
+import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
+import { waitUntil } from "../support/wait-until.ts";
+import { type WeekOldVillage, writeWeekOldVillage } from "../support/week-old-village.ts";
+
+export const usualSize = { regulars: 25, users: 10_000 };
+export const smokeSize: Size = { regulars: 2, users: 10 };
+
+export type Size = Readonly<typeof usualSize>;
+
+export const tenTimes = (size: Size): Size =>
+  Object.fromEntries(Object.entries(size).map(([noun, count]) => [noun, 10 * count])) as Size;
+
+export const describeSize = (size: Size): string =>
+  Object.entries(size)
+    .map(([noun, count]) => `${count.toLocaleString("en-US")} ${noun}`)
+    .join(", ");
+
+export interface Input {
+  readonly size: Size;
+  /** Returns an empty folder, which is deleted after the run. */
+  newFolder(): string;
+  /** Returns a data folder of its own with the week-old village. */
+  copyVillage(): Promise<WeekOldVillage & { readonly dataDir: string }>;
+}
+
+export function createInput(parent: string, size: Size): Input {
+  const newFolder = (): string => mkdtempSync(join(parent, "input-"));
+  const original = newFolder();
+  let written: Promise<WeekOldVillage> | undefined;
+  return {
+    size,
+    newFolder,
+    async copyVillage() {
+      written ??= writeWeekOldVillage(original, size.regulars, "features");
+      const village = await written;
+      const dataDir = newFolder();
+      cpSync(original, dataDir, { recursive: true });
+      return { ...village, dataDir };
+    },
+  };
+}
+
+export interface ServedVillage extends WeekOldVillage {
+  readonly server: BuiltServer;
+}
+
+/** Serves the week-old village, and calls `work` once its residents have their memories back. */
+export async function withVillage(
+  checkout: string,
+  input: Input,
+  options: readonly string[],
+  work: (village: ServedVillage) => Promise<void>,
+): Promise<void> {
+  const village = await input.copyVillage();
+  const args = ["--data-dir", village.dataDir, "--verbose", ...options];
+  const server = await startBuiltServer(args, [], checkout);
+  try {
+    await waitUntil("all residents are restored", () => /restored \d+ summ/.test(server.output()));
+    await work({ ...village, server });
+  } finally {
+    await server.stop();
+  }
+}
