@@ -30,6 +30,10 @@ const define = { injectedBuildId: computeBuildId(process.env.VITE_PLAZA_URL) };
 /** Absolute, because the checkout itself may lie under a folder `src/nara`. */
 const coreFolder = `${normalizePath(resolve("src/nara"))}/`;
 
+/** The relay's options, and the choices in the server's that the relay and the library know too. */
+const sharedOptionModules =
+  /src.(relay.(options.options|process.daemon|base.limits)|nara.(mesh.transport-mode|identity.(host|preferences))|app.gate.standing|shared.server-contract)\.ts$/;
+
 let builtPage = "";
 /** Builds the service worker, and injects the page, and the URLs and hashes of all files. */
 const serviceWorker = VitePWA({
@@ -160,11 +164,14 @@ export default defineConfig({
     embed: embedScript("src/ui/embed/loader.ts", "embed.js"),
     embedFrame: embedScript("src/ui/embed/frame.ts", "embed-frame.js"),
     ssr: {
+      // Of these packages, a small part is used, and Node would load all the rest at each start.
+      resolve: { noExternal: ["valibot", "@panva/hpke-noble", "@noble/post-quantum"] },
       build: {
         ssr: true,
         outDir: "dist/server",
         copyPublicDir: false,
         rolldownOptions: {
+          treeshake: { moduleSideEffects: "no-external" },
           // The command and the library share their chunks, so a plugin that imports the library
           // uses the same modules as the server.
           input: {
@@ -173,7 +180,19 @@ export default defineConfig({
             server: "src/library/server.ts",
             testing: "src/library/testing.ts",
           },
-          output: { chunkFileNames: "[name]-[hash].js" },
+          output: {
+            chunkFileNames: "[name]-[hash].js",
+            // Every command first reads its options. Node is slow to load many small files.
+            codeSplitting: {
+              groups: [
+                { name: "options", test: sharedOptionModules },
+                {
+                  name: "server-options",
+                  test: /server.(options.options|admin.command-line)\.ts$/,
+                },
+              ],
+            },
+          },
         },
       },
     },

@@ -161,7 +161,7 @@ const forRelay = sources(
   "nara/sync/legacy-ledger.ts",
   // The platform, and the contract with the page.
   "app/gate/standing.ts",
-  "adapters/(?:clock|commonjs|random).ts",
+  "adapters/(?:clock|commonjs|commonjs-parsers|random).ts",
   "adapters/(?:crypto|plaza)/",
   "shared/",
 );

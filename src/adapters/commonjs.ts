@@ -7,7 +7,6 @@ import { createRequire } from "node:module";
 
 const require = createRequire(import.meta.url);
 
-export const ipaddr: typeof import("ipaddr.js") = require("ipaddr.js");
 export const webSockets: typeof import("ws") = require("ws");
 export const mqttPacket: typeof import("mqtt-packet") = require("mqtt-packet");
 // By default, the first encoded packet allocates a buffer for each of the 65,536 two-byte numbers.
@@ -15,6 +14,3 @@ mqttPacket.writeToStream.cacheNumbers = false;
 
 /** Loads mqtt.js, which only a process with an external broker needs. */
 export const requireMqttClient = (): typeof import("mqtt").MqttClient => require("mqtt").MqttClient;
-
-/** Loads the JSON parser that reports positions, which only a configuration file needs. */
-export const requireJsonParser = (): typeof import("jsonc-parser") => require("jsonc-parser");

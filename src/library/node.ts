@@ -3,7 +3,7 @@
  * option `dataDir` and for brokers without WebSockets.
  */
 
-import { WebSocket } from "ws";
+import { webSockets } from "../adapters/commonjs.ts";
 import { createNodePlaza } from "../adapters/plaza/mqtt-node.ts";
 import { createNaraOn, type LibraryPlatform } from "./create-nara.ts";
 import { openDataDir } from "./data-dir.ts";
@@ -15,7 +15,7 @@ const platform: LibraryPlatform = {
   sendsHeaders: true,
   // Use `ws` even if Node has a global WebSocket, because the errors of `ws` name their cause.
   openSocket: (url, protocols, headers) =>
-    new WebSocket(url, protocols, { headers }) as unknown as globalThis.WebSocket,
+    new webSockets.WebSocket(url, protocols, { headers }) as unknown as globalThis.WebSocket,
   createPlaza: (url, headers) => createNodePlaza({ url, headers }),
   openDataDir,
 };

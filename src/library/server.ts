@@ -6,7 +6,7 @@
  */
 import type { Log } from "../nara/base/ports.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { createLog, toSingleLine } from "../relay/base/context.ts";
+import { createLog, toSingleLine } from "../relay/base/log.ts";
 import { type CamelCase, camelCase, type commandOnlyOptions } from "../relay/options/option-row.ts";
 import { launchServer } from "../server/launch.ts";
 import { type OptionName, type OptionValue, optionTable } from "../server/options/option-table.ts";

@@ -3,7 +3,6 @@
 import { limits } from "./base/limits.ts";
 import { relayOptionTable } from "./options/option-table.ts";
 import { parseRelayOptions } from "./options/options.ts";
-import { banner } from "./process/banner.ts";
 import {
   type DaemonPorts,
   exitWithError,
@@ -11,7 +10,6 @@ import {
   prepareCommandOrExit,
   runDaemon,
 } from "./process/daemon.ts";
-import { startStandaloneRelay } from "./standalone.ts";
 
 /** @param pageFolder the built web app. Required if the relay runs from its sources */
 export async function runRelay(given: DaemonPorts, pageFolder?: string): Promise<void> {
@@ -28,6 +26,10 @@ export async function runRelay(given: DaemonPorts, pageFolder?: string): Promise
   }
   const { options } = command.value;
   const log = openLog(ports, command.value);
+  const [{ startStandaloneRelay }, { banner }] = await Promise.all([
+    import("./standalone.ts"),
+    import("./process/banner.ts"),
+  ]);
   const start = () => startStandaloneRelay(options, log, pageFolder);
   const relay = await runDaemon(ports, { options, log, stopMs: limits.server.stopMs, start });
   if (relay !== undefined)

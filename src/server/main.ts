@@ -1,5 +1,4 @@
 #!/usr/bin/env node
-import process from "node:process";
 import { normaliseArguments } from "../relay/options/given-options.ts";
 import { findLauncher } from "../relay/process/advice.ts";
 import { shutdownSignals } from "../relay/process/daemon.ts";
@@ -7,8 +6,7 @@ import type { ProcessPorts } from "./run.ts";
 
 /**
  * The entry point of the `nara-tab` command, which runs the full server, only the relay, the doctor
- * or the health check. Each is imported dynamically, so that the relay loads none of the server's
- * code.
+ * or the health check. Each is imported dynamically, so that it loads none of the others' code.
  */
 
 /**
@@ -59,9 +57,6 @@ if (command === "relay") {
   const code = await runHealthCheck({ ...ports, args }, script);
   process.stdout.write("", () => process.exit(code));
 } else {
-  const [{ run }, { launchServer }] = await Promise.all([
-    import("./run.ts"),
-    import("./launch.ts"),
-  ]);
-  await run(ports, launchServer);
+  const { run } = await import("./run.ts");
+  await run(ports, async (...args) => (await import("./launch.ts")).launchServer(...args));
 }

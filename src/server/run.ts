@@ -1,11 +1,10 @@
 /**
  * The command-line program around the server. It parses the arguments, and then runs an
- * administration command or the server.
+ * administration command or the server. Their code is loaded only then.
  */
 
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
-import { type BannerDetails, banner } from "../relay/process/banner.ts";
 import {
   type DaemonPorts,
   exitWithError,
@@ -13,12 +12,11 @@ import {
   prepareCommandOrExit,
   runDaemon,
 } from "../relay/process/daemon.ts";
-import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
 import type { StandardStreams } from "./admin/command.ts";
+import { describeCommands, parseCommandLine } from "./admin/command-line.ts";
 import { limits } from "./base/limits.ts";
 import { optionTable } from "./options/option-table.ts";
 import { type Options, parseOptions } from "./options/options.ts";
-import { residentLabel } from "./residents/resident-label.ts";
 import type { RunningServer } from "./server.ts";
 
 export interface ProcessPorts extends DaemonPorts {
@@ -46,6 +44,7 @@ export async function run(given: ProcessPorts, start: StartServer): Promise<void
   const { options } = command.value;
   const log = openLog(ports, command.value);
   if (invocation !== undefined) {
+    const { runCommand } = await import("./admin/cli.ts");
     const terminal = { ...ports.openStreams(), print, printError, completeAdvice };
     const result = await runCommand(invocation, { options, log, terminal });
     // Flush stdout first, because exiting would drop output that a slow pipe has not read yet.
@@ -53,34 +52,11 @@ export async function run(given: ProcessPorts, start: StartServer): Promise<void
     return result.ok ? ports.exit(0) : exitWithError(ports, result.error);
   }
 
+  const { serverBanner } = await import("./server-banner.ts");
   const writesState = options.persistResidents || options.exportEvents !== undefined;
   const stopMs = limits.server.stopMs + (writesState ? limits.hosting.dumpMs : 0);
   const server = await runDaemon(ports, { options, log, stopMs, start: () => start(options, log) });
   if (server === undefined) return;
   if (options.exportEvents !== undefined) ports.onExportSignal(() => void server.exportEvents());
-  ports.print(banner(server, options, describeServer(server, options), completeAdvice));
+  ports.print(serverBanner(server, options, completeAdvice));
 }
-
-const residentsPerLine = 2;
-
-function listResidents(names: readonly string[]): string[] {
-  const cast = names.map((name) => ({ name }));
-  const labels = names.map((name) => residentLabel(name, cast));
-  const lines = Array.from({ length: Math.ceil(labels.length / residentsPerLine) }, (_, line) =>
-    labels.slice(line * residentsPerLine, (line + 1) * residentsPerLine).join(", "),
-  );
-  return `residents  ${lines.join(",\n           ") || "none"}`.split("\n");
-}
-
-const describeServer = (
-  { residents, webApis }: RunningServer,
-  { readOnly }: Options,
-): BannerDetails => ({
-  program: "server",
-  fields: { residents, webApis },
-  lines: [
-    ...listResidents(residents),
-    ...(webApis.length === 0 ? [] : [`web API    ${webApis.join("  ")}`]),
-    ...(readOnly ? ["", "The residents are read-only, so users do not see them."] : []),
-  ],
-});

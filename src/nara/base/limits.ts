@@ -148,3 +148,6 @@ export const maxNoteBytes = 8 * 1024;
  * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export const zineSpanNs = 300_000_000_000n;
+
+/** The default port of a mesh address. Go naras can ping no other. */
+export const meshPort = 7433;

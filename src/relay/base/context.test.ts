@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { limits } from "../base/limits.ts";
-import { createLog, createWarn, type LogFormat } from "./context.ts";
+import { createLog, type LogFormat } from "./log.ts";
+import { createWarn } from "./warn.ts";
 
 function linesOf(format: LogFormat, verbose: boolean): string[] {
   const lines: string[] = [];

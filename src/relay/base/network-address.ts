@@ -4,7 +4,7 @@
  */
 import { isIP } from "node:net";
 import type { IPv4, IPv6 } from "ipaddr.js";
-import { ipaddr } from "../../adapters/commonjs.ts";
+import { ipaddr } from "../../adapters/commonjs-parsers.ts";
 
 type IpAddress = IPv4 | IPv6;
 
@@ -48,12 +48,16 @@ export function isInRanges(address: string, ranges: readonly IpRange[]): boolean
   return ranges.some(([base, bits]) => parsed?.kind() === base.kind() && parsed.match(base, bits));
 }
 
-export const loopbackRanges = parseIpRanges("127.0.0.0/8", "::1");
+/** Skips `isIP`, whose first IPv6 address costs every command several milliseconds. */
+const knownRanges = (...texts: readonly string[]): readonly IpRange[] =>
+  texts.map((text) => ipaddr.parseCIDR(text));
+
+export const loopbackRanges = knownRanges("127.0.0.0/8", "::1/128");
 /**
  * Private, carrier-grade NAT (also used by Tailscale), link-local and unique local ranges (RFC
  * 1918, RFC 6598, RFC 3927, RFC 4193).
  */
-export const privateRanges = parseIpRanges(
+export const privateRanges = knownRanges(
   "10.0.0.0/8",
   "172.16.0.0/12",
   "192.168.0.0/16",
@@ -62,8 +66,9 @@ export const privateRanges = parseIpRanges(
   "fc00::/7",
 );
 /** The range from which a tailnet assigns IPv4 addresses. */
-export const tailnetRanges = parseIpRanges("100.64.0.0/10");
-const globalRanges = parseIpRanges("0.0.0.0/0", "2000::/3");
+export const tailnetRanges = knownRanges("100.64.0.0/10");
+export const tailnetIpv6Ranges = knownRanges("fd7a:115c:a1e0::/48");
+const globalRanges = knownRanges("0.0.0.0/0", "2000::/3");
 
 /** Returns whether an address is globally routable: in none of IANA's special-purpose ranges. */
 export const isPublic = (address: string): boolean =>

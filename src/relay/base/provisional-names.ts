@@ -9,10 +9,10 @@ import { LRUCache } from "lru-cache";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, ErasedNaras } from "../../nara/base/ports.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
-import type { Warn } from "./context.ts";
 import { onUnavailable } from "./failures.ts";
 import { cacheCapacity, minuteMs } from "./limits.ts";
 import type { ClaimResult, NameOwner, NameQuota, NameRegistry } from "./name-registry.ts";
+import type { Warn } from "./warn.ts";
 
 export interface ProvisionalNames extends NameRegistry {
   /** Like `claim`, but for a nara on the external broker. */

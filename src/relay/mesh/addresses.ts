@@ -8,8 +8,10 @@
  * | private | `alice@private-mesh.invalid` | The naras of the same village, on any server of the cluster |
  * | public | `alice@100.64.0.8` | Outside naras too. It exists only in the first village |
  */
+
+import { meshPort } from "../../nara/base/limits.ts";
 import { hashId } from "../../nara/codec/hash-id.ts";
-import { meshPort, privateHost } from "../../nara/mesh/wire/protocol.ts";
+import { privateHost } from "../../nara/mesh/wire/protocol.ts";
 import { type Authority, isLoopbackHost, parseAuthority } from "../base/network-address.ts";
 
 /** Where outside naras reach this relay. */

@@ -6,7 +6,7 @@ import { request } from "node:http";
 import { request as requestOverTls } from "node:https";
 import { isIP } from "node:net";
 import { LRUCache } from "lru-cache";
-import { maxBatchBytes } from "../../nara/base/limits.ts";
+import { maxBatchBytes, meshPort } from "../../nara/base/limits.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { decodePublicKey } from "../../nara/codec/base64.ts";
 import { decodeGoStream } from "../../nara/codec/go-types.ts";
@@ -14,7 +14,7 @@ import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { pingResponse } from "../../nara/mesh/endpoints/peer-info.ts";
 import { jsonUtf8 } from "../../nara/mesh/wire/http.ts";
-import { isMeshRequest, meshPort } from "../../nara/mesh/wire/protocol.ts";
+import { isMeshRequest } from "../../nara/mesh/wire/protocol.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { type CancelReason, type RequestHead, validateHead } from "../../tunnel/frames.ts";
 import {

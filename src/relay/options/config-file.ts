@@ -1,7 +1,7 @@
 /** Reads the JSON object of a configuration file, with the line of each key. */
 
 import type { Node, ParseError } from "jsonc-parser";
-import { requireJsonParser } from "../../adapters/commonjs.ts";
+import { requireJsonParser } from "../../adapters/commonjs-parsers.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { formatCodePoint, linesOf, readTextFile } from "../base/text-file.ts";
 

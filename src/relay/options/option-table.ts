@@ -2,9 +2,9 @@
 
 import * as v from "valibot";
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
+import { meshPort } from "../../nara/base/limits.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import { meshPort } from "../../nara/mesh/wire/protocol.ts";
-import { logFormats } from "../base/context.ts";
+import { logFormats } from "../base/log.ts";
 import {
   findRangeError,
   hasCanonicalHost,

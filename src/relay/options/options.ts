@@ -8,7 +8,7 @@ import {
   isInRanges,
   isLoopbackHost,
   isPublic,
-  parseIpRanges,
+  tailnetIpv6Ranges,
   tailnetRanges,
 } from "../base/network-address.ts";
 import type { RelayEndpoint } from "../mesh/addresses.ts";
@@ -114,8 +114,6 @@ const noTailnetError =
   '--tailnet found no tailnet interface on this machine. Start tailscaled, and run "tailscale up". ' +
   "Userspace mode (--tun=userspace-networking) is not supported. " +
   "In Docker, use --network host, or the network of a Tailscale container with TS_USERSPACE=false";
-
-const tailnetIpv6Ranges = parseIpRanges("fd7a:115c:a1e0::/48");
 
 /**
  * Returns this machine's IPv4 address in a tailnet. Providers and other VPNs use the same range, so

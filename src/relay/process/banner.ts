@@ -2,7 +2,7 @@
 
 import encodeQR from "qr";
 import { hostAndPort } from "../admission/http-server.ts";
-import { jsonLine } from "../base/context.ts";
+import { jsonLine } from "../base/log.ts";
 import { publicAddressOf } from "../mesh/addresses.ts";
 import type { RelayOptions } from "../options/options.ts";
 import type { CompleteAdvice } from "./advice.ts";

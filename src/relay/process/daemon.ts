@@ -3,7 +3,7 @@
 import type { Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { describeInternalError } from "../base/boundary.ts";
-import { createLog, toSingleLine } from "../base/context.ts";
+import { createLog, toSingleLine } from "../base/log.ts";
 import type { OptionTable } from "../options/option-row.ts";
 import type { RelayOptions } from "../options/options.ts";
 import type { RunRequest } from "../options/parse-options.ts";

@@ -12,14 +12,6 @@ import type { Options } from "../options/options.ts";
 import type { Store } from "../store/store.ts";
 
 export interface AdminCommand<Deps = AdminDeps> {
-  /**
-   * The positional arguments as `--help` shows them: `NAME` is required, and `[NAME]` is optional.
-   */
-  readonly operands: readonly string[];
-  /** The command's own boolean flags, without the leading dashes. */
-  readonly switches?: readonly string[];
-  /** One line for `--help`. */
-  readonly help: string;
   /** The command replaces all data, so existing data may be missing or in any format. */
   readonly replacesData?: true;
   /**

@@ -30,8 +30,6 @@ import { type AdminCommand, formatDate, type ProcessDeps } from "./command.ts";
 import { readPendingSouls } from "./export-import.ts";
 
 export const inspectCommand: AdminCommand<ProcessDeps> = {
-  operands: ["NAME"],
-  help: "summarise the stored data of a nara, without showing its content",
   async run({ operands: [operand = ""] }, deps) {
     const inspected = await inspect(deps, withoutNamePrefix(operand));
     return inspected.ok ? ok(undefined) : inspected;
@@ -39,9 +37,6 @@ export const inspectCommand: AdminCommand<ProcessDeps> = {
 };
 
 export const eraseCommand: AdminCommand<ProcessDeps> = {
-  operands: ["NAME"],
-  switches: ["yes"],
-  help: "permanently delete a nara's data; --yes skips the confirmation",
   async run({ operands: [operand = ""], switches }, deps) {
     const name = withoutNamePrefix(operand);
     const erasable = await ensureNotResident(deps, name);
@@ -69,8 +64,6 @@ export const eraseCommand: AdminCommand<ProcessDeps> = {
 const scrubBackoff = { firstMs: 10, maxMs: 100, maxRetries: 20 };
 
 export const sweepCommand: AdminCommand<ProcessDeps> = {
-  operands: [],
-  help: "remove all mentions of erased naras now; a running server does this within a day",
   async run(_args, deps) {
     const swept = await sweepNow(deps);
     if (!swept.ok) return swept;

@@ -79,8 +79,6 @@ const scanOrder = [
 ];
 
 export const exportCommand: AdminCommand<ProcessDeps> = {
-  operands: ["FILE"],
-  help: "export all data, for backup or migration; use - for standard output",
   async run({ operands: [file = ""] }, deps) {
     if (file === "-" && deps.stdout.isTTY)
       return err("the export is binary. Redirect it to a file");
@@ -322,10 +320,7 @@ const retainedTables: readonly TableSpec[] = [tables.erasures, tables.blocks];
  * writes, the stored format is "importing", so that no server starts on incomplete data.
  */
 export const importCommand: AdminCommand<ProcessDeps> = {
-  operands: ["FILE"],
-  switches: ["replace"],
   replacesData: true,
-  help: "restore an export (stop the server first); --replace deletes existing data, except erasures and blocks; use - for standard input",
   // Otherwise, the import would delete intact entries until it met the damage.
   prepareFolder: assertUndamaged,
   async run({ operands: [path = ""], switches }, deps) {

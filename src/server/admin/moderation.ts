@@ -7,7 +7,7 @@ import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { escapeControls } from "../../relay/base/context.ts";
+import { escapeControls } from "../../relay/base/log.ts";
 import {
   classifyTarget,
   formatName,
@@ -24,9 +24,6 @@ import { tables } from "../store/tables.ts";
 import { type AdminCommand, formatDate } from "./command.ts";
 
 export const reportsCommand: AdminCommand = {
-  operands: ["[ID]"],
-  switches: ["dismiss"],
-  help: "list abuse reports, or show one; --dismiss deletes it",
   async run({ operands: [id], switches }, { store, print }) {
     const table = store.table(tables.reports);
     const read = async (key: string) => {
@@ -111,8 +108,6 @@ const blockSchema = v.object({ atMs: v.number(), keyOf: v.optional(v.string()) }
 type StoredBlock = v.InferOutput<typeof blockSchema> & { readonly target: string };
 
 export const blockCommand: AdminCommand = {
-  operands: ["[TARGET]"],
-  help: "block and hide a nara by name or public key, or block a CIDR range; without TARGET, list all blocks",
   async run({ operands: [operand] }, { store, bus, clock, print }) {
     const table = store.table(tables.blocks);
     if (operand === undefined) {
@@ -152,8 +147,6 @@ export const blockCommand: AdminCommand = {
 };
 
 export const unblockCommand: AdminCommand = {
-  operands: ["TARGET"],
-  help: "remove a block; unblocking a name also unblocks its key",
   async run({ operands: [operand = ""] }, { store, bus, print }) {
     const parsed = parseTarget(operand);
     const table = store.table(tables.blocks);

@@ -5,10 +5,7 @@ import { StoreError } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 
 export const repairCommand: AdminCommand<ProcessDeps> = {
-  operands: [],
-  switches: ["discard"],
   replacesData: true,
-  help: "rebuild a damaged database from its readable entries, or with --discard from none (stop the server first); keeps the damaged file",
   async prepareFolder(folder, { clock, print, showProgress, completeAdvice }, switches) {
     if (switches.has("discard")) {
       const file = await discardDatabase({ folder, clock });

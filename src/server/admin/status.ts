@@ -54,9 +54,6 @@ async function hasLiveLease(store: AdminDeps["store"]): Promise<boolean> {
 }
 
 export const statusCommand: AdminCommand<ProcessDeps> = {
-  operands: [],
-  switches: ["verbose"],
-  help: "show servers, users, open reports, blocks and disk use; --verbose adds every table",
   async run({ switches }, deps) {
     const { store, bus, options, print } = deps;
     const { dataDir } = options;

@@ -14,7 +14,7 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { canonicalBase64 } from "../../nara/codec/base64.ts";
-import type { Warn } from "../../relay/base/context.ts";
+import type { Warn } from "../../relay/base/warn.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Removals } from "../access/removals.ts";

@@ -12,10 +12,7 @@ import type { Store } from "../store/store.ts";
 import { type Bus, createMemoryBus, withBoundary } from "./bus.ts";
 import { serveCommand } from "./command-socket.ts";
 import { createLeases, type Leases, singleServerLeases } from "./leases.ts";
-import { warnOfLateSync } from "./nats-account.ts";
-import { createNatsBus } from "./nats-bus.ts";
-import { type NatsCredentialOptions, openNatsLink } from "./nats-link.ts";
-import { createNatsStore } from "./nats-store.ts";
+import type { NatsCredentialOptions } from "./nats-link.ts";
 
 export interface Cluster {
   readonly store: Store;
@@ -55,6 +52,14 @@ export async function openCluster(
           );
     return store.ok ? ok(createCluster(store.value, bus, singleServerLeases)) : store;
   }
+  // The NATS client is slow to load, and a single server does not need it.
+  const [{ warnOfLateSync }, { createNatsBus }, { openNatsLink }, { createNatsStore }] =
+    await Promise.all([
+      import("./nats-account.ts"),
+      import("./nats-bus.ts"),
+      import("./nats-link.ts"),
+      import("./nats-store.ts"),
+    ]);
   const link = await openNatsLink({ ...context, urls: nats, credentials });
   if (!link.ok) return link;
   const store = createNatsStore(link.value, context.log, maxUsers);

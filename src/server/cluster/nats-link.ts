@@ -19,17 +19,15 @@ import {
   tokenAuthenticator,
   usernamePasswordAuthenticator,
 } from "@nats-io/transport-node";
-import {
-  parseUrlWithCredentials,
-  type UrlWithCredentials,
-} from "../../adapters/plaza/plaza-url.ts";
+import type { UrlWithCredentials } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { createWarn } from "../../relay/base/context.ts";
 import { hostOfUrl } from "../../relay/base/network-address.ts";
 import { readTextFile } from "../../relay/base/text-file.ts";
+import { createWarn } from "../../relay/base/warn.ts";
+import { parseNatsUrl } from "./nats-url.ts";
 
 export interface NatsLinkOptions {
   /** Each is `nats://[user:password@]host[:port]` or `tls://…`. */
@@ -271,13 +269,6 @@ export interface NatsCredentials {
   readonly authenticator: Authenticator | undefined;
   /** Undefined if no option requires TLS. */
   readonly tls: { ca?: string; cert?: string; key?: string; handshakeFirst?: true } | undefined;
-}
-
-export function parseNatsUrl(text: string): Result<UrlWithCredentials> {
-  const parsed = parseUrlWithCredentials(text);
-  return parsed !== undefined && /^(nats|tls):\/\/[^/?#]+\/?$/.test(parsed.url.href)
-    ? ok(parsed)
-    : err("each address must have the form nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222");
 }
 
 /**

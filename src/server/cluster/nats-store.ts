@@ -15,7 +15,7 @@ import { InvalidArgumentError } from "@nats-io/transport-node";
 import pLimit from "p-limit";
 import type { Log } from "../../nara/base/ports.ts";
 import { errorMessage } from "../../nara/base/result.ts";
-import { createWarn, type Warn } from "../../relay/base/context.ts";
+import { createWarn, type Warn } from "../../relay/base/warn.ts";
 import { limits } from "../base/limits.ts";
 import { readUsableFormat } from "../store/format.ts";
 import {

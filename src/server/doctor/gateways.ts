@@ -1,6 +1,6 @@
 /** Finds the gateways of this machine or container in the routing tables, which only Linux has. */
 
-import { ipaddr } from "../../adapters/commonjs.ts";
+import { ipaddr } from "../../adapters/commonjs-parsers.ts";
 import { readTextFile } from "../../relay/base/text-file.ts";
 
 export function readGateways(): readonly string[] {

@@ -1,7 +1,7 @@
 /** The command `nara-tab health`, which is the health check of the Docker image. */
 
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { toSingleLine } from "../../relay/base/context.ts";
+import { toSingleLine } from "../../relay/base/log.ts";
 import { parseRelayOptions } from "../../relay/options/options.ts";
 import { addressesOf } from "../../relay/process/banner.ts";
 import type { DaemonPorts } from "../../relay/process/daemon.ts";

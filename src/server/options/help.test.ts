@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { usage } from "../../relay/options/given-options.ts";
 import type { OptionRow } from "../../relay/options/option-row.ts";
-import { describeCommands } from "../admin/cli.ts";
+import { describeCommands } from "../admin/command-line.ts";
 import { helpText, optionGroups } from "./help.ts";
 import { type OptionName, optionTable } from "./option-table.ts";
 

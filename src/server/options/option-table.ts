@@ -33,7 +33,7 @@ import {
 import { relayOptionTable } from "../../relay/options/option-table.ts";
 import { maxContactLength } from "../../shared/server-contract.ts";
 import { limits } from "../base/limits.ts";
-import { parseNatsUrl } from "../cluster/nats-link.ts";
+import { parseNatsUrl } from "../cluster/nats-url.ts";
 import { defaultMaxUsers } from "../store/tables.ts";
 
 /** Relative to the working directory. */

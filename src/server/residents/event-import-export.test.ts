@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { dumpLines, type EventArchive } from "../../nara/sync/dump.ts";
-import { toSingleLine } from "../../relay/base/context.ts";
+import { toSingleLine } from "../../relay/base/log.ts";
 import { createEventFiles } from "./event-import-export.ts";
 
 let folder = "";

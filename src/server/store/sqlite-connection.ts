@@ -9,8 +9,8 @@
  * - Nothing waits for a reader, because a backup tool can hold its transaction indefinitely.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import { createWarn } from "../../relay/base/context.ts";
 import { dayMs } from "../../relay/base/limits.ts";
+import { createWarn } from "../../relay/base/warn.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import {

@@ -3,7 +3,8 @@ import { PassThrough } from "node:stream";
 import { expect } from "vitest";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
-import { parseCommandLine, runCommand } from "../admin/cli.ts";
+import { runCommand } from "../admin/cli.ts";
+import { parseCommandLine } from "../admin/command-line.ts";
 import { parseProgramOptions } from "../options/options.ts";
 
 /** Runs a command on a data folder, and returns its output, followed by its error if it fails. */

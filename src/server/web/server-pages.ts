@@ -4,7 +4,7 @@ import { type Context, Hono, type HonoRequest, type MiddlewareHandler } from "ho
 import { secureHeaders } from "hono/secure-headers";
 import { LRUCache } from "lru-cache";
 import type { Clock } from "../../nara/base/ports.ts";
-import type { Warn } from "../../relay/base/context.ts";
+import type { Warn } from "../../relay/base/warn.ts";
 import {
   type BuiltPage,
   createStaticPages,

@@ -13,11 +13,8 @@ import { type ApiMethod, type ApiParams, isUnreadable } from "../../../src/app/b
 import { err, ok, type Result } from "../../../src/nara/base/result.ts";
 import { utf8 } from "../../../src/nara/codec/utf8.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
-import {
-  type AdminCommandName,
-  executeCommand,
-  parseCommandLine,
-} from "../../../src/server/admin/cli.ts";
+import { executeCommand } from "../../../src/server/admin/cli.ts";
+import { type AdminCommandName, parseCommandLine } from "../../../src/server/admin/command-line.ts";
 import { openPushNotifier } from "../../../src/server/api/push.ts";
 import { limits } from "../../../src/server/base/limits.ts";
 import { createMetrics } from "../../../src/server/base/metrics.ts";

@@ -5,7 +5,7 @@
  */
 
 import type { DropReason } from "../../base/drops.ts";
-import { maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
+import { maxPostcardHops, maxStringBytes, meshPort } from "../../base/limits.ts";
 import { err, type Result } from "../../base/result.ts";
 import { reencodeRfc3339 } from "../../codec/go-time.ts";
 import {
@@ -23,9 +23,6 @@ import {
 } from "../../codec/go-types.ts";
 import { failJson, plazaLimits, readRaw } from "../../codec/json-reader.ts";
 import { utf8Length } from "../../codec/utf8.ts";
-
-/** The default port of a mesh address (§1). */
-export const meshPort = 7433;
 
 /**
  * The host of the addresses in a private mesh, which are never announced (../private-mesh.ts). The
