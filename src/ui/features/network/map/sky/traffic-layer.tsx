@@ -1,6 +1,7 @@
 /**
  * Draws ripples and comets on one canvas, and their labels as text. It requests frames only while
- * something moves. With reduced motion, each signal is a still picture.
+ * something moves. A frame costs as much as the canvas is large, so the canvas covers only the
+ * signals. With reduced motion, each signal is a still picture.
  */
 import {
   createComputed,
@@ -11,6 +12,7 @@ import {
   mapArray,
   on,
   onCleanup,
+  untrack,
 } from "solid-js";
 import type { Cancel } from "../../../../../nara/base/ports.ts";
 import { runAfter } from "../../../../base/scoped.ts";
@@ -19,8 +21,11 @@ import type { Size } from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
 import type { SkySignal, SkyTone } from "./model.ts";
 import {
+  cometTailPx,
   type Flight,
   flightOf,
+  paintedArea,
+  rippleRadius,
   type ShownSignal,
   type TrafficStage,
   withSignal,
@@ -90,10 +95,11 @@ export const TrafficLayer = (props: TrafficProps) => {
     })),
   );
 
-  const measure = (label: string): Size => ({
-    width: Math.min(props.width, pen.measureText(label).width + 1.2 * props.fontPx),
-    height: 1.5 * props.fontPx,
-  });
+  const measure = (label: string): Size => {
+    pen.font = `700 ${labelEm * props.fontPx}px ${style.fontFamily}`;
+    const width = Math.min(props.width, pen.measureText(label).width + 1.2 * props.fontPx);
+    return { width, height: 1.5 * props.fontPx };
+  };
   onCleanup(
     props.feed((signals) => {
       const [stage, startMs] = [{ ...props, measure }, nowMs() - (isPaused() ? headStartMs : 0)];
@@ -111,30 +117,33 @@ export const TrafficLayer = (props: TrafficProps) => {
   });
 
   createEffect(() => {
-    const ratio = Math.min(2, devicePixelRatio);
-    canvas.width = props.width * ratio;
-    canvas.height = props.height * ratio;
-    pen.setTransform(ratio, 0, 0, ratio, canvas.width / 2, canvas.height / 2);
-    pen.font = `700 ${labelEm * props.fontPx}px ${style.fontFamily}`;
-  });
-  createEffect(() => {
-    const { width, height, slots } = props;
+    const { slots } = props;
     const moving = routed().filter(({ signal }) => signal.type !== "remark");
     const isAnimated = moving.length > 0 && !reducedMotion && !isPaused();
+    const { x, y, width, height } = paintedArea(moving, props);
+    const ratio = Math.min(2, devicePixelRatio);
+    Object.assign(canvas, { width: width * ratio, height: height * ratio });
+    Object.assign(canvas.style, {
+      width: `${width}px`,
+      height: `${height}px`,
+      left: `${x + (props.width - width) / 2}px`,
+      top: `${y + (props.height - height) / 2}px`,
+    });
+    pen.setTransform(ratio, 0, 0, ratio, ratio * (width / 2 - x), ratio * (height / 2 - y));
+    let frame = 0;
     const drawFrame = (): void => {
-      pen.clearRect(-width / 2, -height / 2, width, height);
+      pen.clearRect(x - width / 2, y - height / 2, width, height);
       for (const { signal, startMs, endMs, flight } of moving) {
         const [from, way] = [slots.get(signal.from), flight()];
         const progress = reducedMotion ? stillProgress : (nowMs() - startMs) / (endMs - startMs);
         if (!from || progress <= 0 || progress >= 1) continue;
         pen.fillStyle = pen.strokeStyle = colourOf(signal.tone);
         if (way) drawComet(pen, way, progress);
-        else if (signal.type === "ripple")
-          drawRipple(pen, from, progress, signal.importance === "notable" ? 2.2 : 1.3);
+        else if (signal.type === "ripple") drawRipple(pen, signal, from, progress);
       }
       if (isAnimated) frame = requestAnimationFrame(drawFrame);
     };
-    let frame = requestAnimationFrame(drawFrame);
+    untrack(drawFrame);
     onCleanup(() => cancelAnimationFrame(frame));
   });
 
@@ -168,8 +177,12 @@ export const TrafficLayer = (props: TrafficProps) => {
   );
 };
 
-/** @param reach How far the waves travel, in widths of the creature. */
-function drawRipple(pen: CanvasRenderingContext2D, from: Slot, progress: number, reach: number) {
+function drawRipple(
+  pen: CanvasRenderingContext2D,
+  signal: SkySignal,
+  from: Slot,
+  progress: number,
+) {
   const { x, y } = creatureCentre(from);
   pen.lineWidth = 2;
   for (const delay of [0, 0.18, 0.36]) {
@@ -177,7 +190,7 @@ function drawRipple(pen: CanvasRenderingContext2D, from: Slot, progress: number,
     if (age <= 0 || age >= 1) continue;
     pen.globalAlpha = 0.8 * (1 - age);
     pen.beginPath();
-    pen.arc(x, y, from.creaturePx * (0.5 + reach * age), 0, 2 * Math.PI);
+    pen.arc(x, y, rippleRadius(signal, from, age), 0, 2 * Math.PI);
     pen.stroke();
   }
 }
@@ -190,7 +203,7 @@ function drawComet(pen: CanvasRenderingContext2D, { curve, reach }: Flight, prog
   pen.stroke(new Path2D(curve.path(0, reach)));
   // Three nested teardrops make a bright head with a fading tail.
   const { x, y, angle } = curve.at(progress * reach);
-  for (const tailPx of [40, 24, 11]) {
+  for (const tailPx of [cometTailPx, 24, 11]) {
     pen.globalAlpha = (opacity * 11) / tailPx;
     pen.beginPath();
     pen.arc(x, y, 5.5, angle - 1.8, angle + 1.8);

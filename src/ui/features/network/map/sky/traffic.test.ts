@@ -1,8 +1,15 @@
 import { expect, test } from "vitest";
 import { overlaps } from "./geometry.ts";
-import { layOutSky } from "./layout.ts";
+import { creatureCentre, layOutSky } from "./layout.ts";
 import type { SkySignal } from "./model.ts";
-import { flightOf, type ShownSignal, withSignal } from "./traffic.ts";
+import {
+  cometTailPx,
+  flightOf,
+  paintedArea,
+  rippleRadius,
+  type ShownSignal,
+  withSignal,
+} from "./traffic.ts";
 
 const size = { width: 860, height: 360 };
 const names = Array.from({ length: 12 }, (_, index) => `n${index}`);
@@ -60,4 +67,42 @@ test.each([-150, 150])("a flight from %i px passes around a nara in its way", (x
   const row = inRow(x, -x, 0).set("below", { ...slots.get("n0")!, x: 0, y: 200 });
   const middle = flightOf(ping("n0", "n1"), { slots: row })!.curve.at(0.5);
   expect(overlaps(row.get("n2")!, { ...middle, width: 0, height: 0 })).toBe(false);
+});
+
+const areaOf = (...signals: readonly SkySignal[]) =>
+  paintedArea(
+    signals.map((signal) => ({ signal, flight: () => flightOf(signal, stage) })),
+    stage,
+  );
+const newspaper = (from: string): SkySignal => ({
+  type: "ripple",
+  from,
+  tone: "presence",
+  importance: "routine",
+});
+
+test("a frame repaints nothing without signals, and only its own square for a ripple", () => {
+  expect(areaOf()).toMatchObject({ width: 0, height: 0 });
+  for (const [name, slot] of slots) {
+    const { x, width, height } = areaOf(newspaper(name));
+    const diameter = 2 * rippleRadius(newspaper(name), slot, 1);
+    expect(Math.max(width, height)).toBeLessThan(diameter + 4);
+    const centre = creatureCentre(slot);
+    expect(x - width / 2).toBeLessThanOrEqual(Math.max(-size.width / 2, centre.x - diameter / 2));
+    expect(x + width / 2).toBeGreaterThanOrEqual(Math.min(size.width / 2, centre.x + diameter / 2));
+  }
+});
+
+test("the repainted area cuts off no comet within the sky", () => {
+  const tails = flood.slice(0, 24).flatMap((signal) => {
+    const { curve } = flightOf(signal, stage)!;
+    const area = areaOf(signal, newspaper("n0"));
+    return Array.from({ length: 101 }, (_, step) => {
+      const { x, y, angle } = curve.at(step / 100);
+      const tip = { x: x - cometTailPx * Math.cos(angle), y: y - cometTailPx * Math.sin(angle) };
+      return { area, tip: { ...tip, width: 0, height: 0 } };
+    });
+  });
+  const sky = { x: 0, y: 0, ...size };
+  expect(tails.filter(({ area, tip }) => overlaps(sky, tip) && !overlaps(area, tip))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import {
   type Size,
   type SkyPoint,
 } from "./geometry.ts";
-import type { Slot } from "./layout.ts";
+import { creatureCentre, type Slot } from "./layout.ts";
 import type { SkySignal } from "./model.ts";
 import { routeBetween } from "./route.ts";
 
@@ -96,6 +96,42 @@ export function flightOf(
   let reach = 0;
   while (reach < 1 && curve.at(reach).x < partitionX === from.x < partitionX) reach += 1 / 256;
   return { curve, reach };
+}
+
+export const cometTailPx = 40;
+
+/** @param age from 0, when a wave leaves the creature, to 1, when it has faded */
+export const rippleRadius = ({ importance }: SkySignal, from: Slot, age: number): number =>
+  from.creaturePx * (0.5 + (importance === "notable" ? 2.2 : 1.3) * age);
+
+/**
+ * Returns the part of the sky that these ripples and comets ever touch. Its edges are whole pixels
+ * from the sky's corner, so that lines stay sharp.
+ */
+export function paintedArea(
+  moving: readonly { readonly signal: SkySignal; flight(): Flight | undefined }[],
+  { slots, width, height }: Omit<TrafficStage, "measure">,
+): Box {
+  const discs = moving.flatMap(({ signal, flight }) => {
+    const [from, way] = [slots.get(signal.from), flight()];
+    if (way === undefined)
+      return from ? { ...creatureCentre(from), radius: rippleRadius(signal, from, 1) + 1 } : [];
+    return Array.from({ length: 17 }, (_, step) => ({
+      ...way.curve.at((way.reach * step) / 16),
+      radius: cometTailPx + 2,
+    }));
+  });
+  const extentAlong = (axis: "x" | "y", size: number): readonly [centre: number, size: number] => {
+    const start = Math.min(size, ...discs.map((disc) => size / 2 + disc[axis] - disc.radius));
+    const end = Math.max(start, ...discs.map((disc) => size / 2 + disc[axis] + disc.radius));
+    const [first, last] = [
+      Math.floor(Math.max(0, start)),
+      Math.min(Math.ceil(end), Math.floor(size)),
+    ];
+    return [(first + last - size) / 2, last - first];
+  };
+  const [[x, areaWidth], [y, areaHeight]] = [extentAlong("x", width), extentAlong("y", height)];
+  return { x, y, width: areaWidth, height: areaHeight };
 }
 
 /** Returns the possible centres of a label, the best first. */
