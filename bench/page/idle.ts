@@ -16,41 +16,49 @@ const maxRatio = 1.5;
 
 /**
  * Measures and prints the idle CPU usage.
- * @param spanMs the duration of the warm-up, and also of the measurement that follows
+ * @param spanMs the duration of the warm-up, and also of each of the two measurements that follow
  */
 export async function reportIdle(spanMs: number): Promise<void> {
   const baseline = await percentOfCore("reduce", spanMs);
   const value = await percentOfCore("no-preference", spanMs);
   printMeasurement({
     name: "CPU usage of an idle page, compared with reduced motion",
-    value,
+    value: value.atRest,
     unit: "% of a core",
-    baseline,
+    baseline: baseline.atRest,
     budget: { maxRatio },
   });
   printMeasurement({
     name: `the same, compared with verifying ${verificationsPerS} signatures a second`,
-    value,
+    value: value.atRest,
     unit: "% of a core",
     baseline: 100 * verificationsPerS * measureVerificationS(),
     budget: { maxRatio: 1 },
   });
+  printMeasurement({
+    name: "the minute before, which has a scene, compared with reduced motion",
+    value: value.withScene,
+    unit: "% of a core",
+    baseline: baseline.withScene,
+    budget: { maxRatio },
+  });
 }
 
-async function percentOfCore(
-  reducedMotion: "reduce" | "no-preference",
-  spanMs: number,
-): Promise<number> {
+/** Passive residents still welcome a visitor, and the last scene of that is in the second minute. */
+async function percentOfCore(reducedMotion: "reduce" | "no-preference", spanMs: number) {
   const server = await startBuiltServer(["--residents", "3", "--passive-residents"]);
   return withChromium(async (browser) => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion });
     await page.goto(server.url);
     await sleep(spanMs);
     const session = await browser.newBrowserCDPSession();
-    const startMs = performance.now();
-    const beforeS = await cpuS(session);
-    await sleep(spanMs);
-    return (100_000 * ((await cpuS(session)) - beforeS)) / (performance.now() - startMs);
+    const measure = async (): Promise<number> => {
+      const startMs = performance.now();
+      const beforeS = await cpuS(session);
+      await sleep(spanMs);
+      return (100_000 * ((await cpuS(session)) - beforeS)) / (performance.now() - startMs);
+    };
+    return { withScene: await measure(), atRest: await measure() };
   }).finally(server.stop);
 }
 

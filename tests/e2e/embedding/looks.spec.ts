@@ -5,6 +5,7 @@ import { openLink } from "../../../bench/page/slow-link.ts";
 import type { EmbeddedNara } from "../../../src/app/view/view.ts";
 import { addressOf } from "../../../src/shared/addresses.ts";
 import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
+import { countIdleFrames, maxIdleFrames } from "../support/idle-frames.ts";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
@@ -275,6 +276,17 @@ for (const look of ["landscape", "bare", "corner"] as const) {
     expect(await page.evaluate("shift")).toBe(0);
   });
 }
+
+test("in sight, a nara blinks, and draws less than a frame a second while idle", async ({
+  page,
+}) => {
+  await page.clock.install();
+  await stubNara(page, {});
+  await openWebsite(page, bare());
+  const frames = await countIdleFrames(iframeOn(page).locator("html"));
+  expect(frames).toBeGreaterThan(10);
+  expect(frames).toBeLessThanOrEqual(maxIdleFrames);
+});
 
 test("out of sight, a nara has no iframe at first, and later no stream, timer or animation", async ({
   page,
