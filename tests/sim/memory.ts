@@ -158,8 +158,10 @@ export function createMemoryJudge(
   const checkClout = (nara: SimulatedNara, nowS: number): void => {
     const { projections, trust } = nara.instance().runtime;
     const { clout } = projections;
-    const fresh = createClout(nara.identity, trust, ({ seen }) =>
-      hazyPast.hasPerson(nara.name, seen),
+    const fresh = createClout(
+      nara.identity,
+      trust,
+      () => (name) => (hazyPast.hasPerson(nara.name, [name]) ? "person" : "resident"),
     );
     for (const event of ledgerOf(nara).events()) fresh.add(event);
     const [believed, computed] = [clout.scores(nowS), fresh.scores(nowS)];

@@ -50,7 +50,7 @@ export interface EventParties {
 export function sourceOf(
   recipient: string,
   { signer, client }: EventParties,
-  { isBelievedInFull }: CloutTrust,
+  { isBelievedInFull }: Pick<CloutTrust, "isBelievedInFull">,
 ): CloutSource {
   if (client !== undefined && !isBelievedInFull(client)) return "strangers";
   if (isBelievedInFull(signer)) return "trusted";
@@ -85,28 +85,32 @@ export function applyLimits<Term extends CloutTerm>(
   terms: readonly Term[],
   { allowance, strangerGain, strangerLoss }: CloutLimits,
 ): readonly LimitedTerm<Term>[] {
-  const sum = (source: CloutSource, sign: 1 | -1): number =>
-    terms.reduce(
-      (total, term) => total + (term.source === source ? Math.max(0, sign * term.points) : 0),
-      0,
-    );
+  const sums = { trusted: noPoints(), own: noPoints(), strangers: noPoints() };
+  for (const { source, points } of terms)
+    if (points > 0) sums[source].gain += points;
+    else sums[source].loss -= points;
+  const { own, strangers } = sums;
   const share = (amount: number, limit: number): number => (amount > limit ? limit / amount : 1);
   const shares = {
     trusted: { gain: 1, loss: 1 },
     // The allowance caps the net sum, so losses make room for gains.
-    own: { gain: share(sum("own", 1), allowance + sum("own", -1)), loss: 1 },
+    own: { gain: share(own.gain, allowance + own.loss), loss: 1 },
     // With a cap on the net sum, forged losses could also cancel the gains from honest strangers.
     strangers: {
-      gain: share(sum("strangers", 1), strangerGain),
-      loss: share(sum("strangers", -1), strangerLoss),
+      gain: share(strangers.gain, strangerGain),
+      loss: share(strangers.loss, strangerLoss),
     },
   };
-  return terms.map((term) => ({
-    ...term,
-    formulaPoints: term.points,
-    points: term.points * shares[term.source][term.points > 0 ? "gain" : "loss"],
-  }));
+  // V8 is much slower at adding a property after a spread.
+  return terms.map((term) =>
+    Object.assign({}, term, {
+      formulaPoints: term.points,
+      points: term.points * shares[term.source][term.points > 0 ? "gain" : "loss"],
+    }),
+  );
 }
+
+const noPoints = () => ({ gain: 0, loss: 0 });
 
 export const sumPoints = (terms: readonly { readonly points: number }[]): number =>
   terms.reduce((sum, { points }) => sum + points, 0);

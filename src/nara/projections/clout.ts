@@ -4,30 +4,38 @@
  *
  * An event's contribution is its weight, decayed by its age, times a factor. Weight and factor
  * depend only on the event's type, its reason and whether the giver likes it (its "weight class").
- * So the projection stores just a sorted list of timestamps per nara, signer and weight class. A
- * score is summed on demand, and limited by the trust that the signers have then (clout-limits.ts).
+ * So the projection keeps the times of each nara's events by weight class (clout-groups.ts). A score
+ * is summed on demand, and limited by the trust that the signers have then (clout-limits.ts).
  *
  * An event that the village is going to forget fades out first, so its removal changes no score.
  */
 
 import { createTextHasher } from "#sha256";
 import { secondsOf } from "../base/nanoseconds.ts";
-import { fadeOf, type Sighting, sightingIn } from "../events/presence-traces.ts";
-import type { SocialPayload } from "../events/social.ts";
-import type { SyncEvent } from "../events/sync-event.ts";
+import { fadeOf } from "../events/presence-traces.ts";
+import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
+import {
+  type CloutGroup,
+  createCloutGroups,
+  type Forgetting,
+  getOrCreate,
+  isFadingEvent,
+  sourceOfEvent,
+  type TypeAndReason,
+  type WeighedGroup,
+  type WeightClass,
+} from "./clout-groups.ts";
 import {
   applyLimits,
   type CloutLimits,
   type CloutSource,
   type CloutTerm,
   type CloutTrust,
-  type EventParties,
   type LimitedTerm,
   sourceOf,
   sumPoints,
 } from "./clout-limits.ts";
-import { SortedList } from "./sorted-list.ts";
 
 /**
  * This nara's subjective score for each nara, derived from the events in its ledger. `nowS` is in
@@ -84,88 +92,28 @@ export interface PastClout {
   termsOf(name: string): CloutTerms;
 }
 
-/** The fields of a social event that determine its weight. */
-export type TypeAndReason = Pick<SocialPayload, "type" | "reason">;
-
-/** Events that differ only in their time. `reason` is empty if it has no weight of its own. */
-export interface CloutGroup extends TypeAndReason {
-  readonly source: CloutSource;
-  /** In Unix seconds. */
-  readonly timesS: readonly number[];
-  /** Whether the events are going to be forgotten, and so fade out. */
-  readonly isFading?: boolean;
-}
-
-/** Returns whether the village is going to forget a sighting (runtime/hazy-past.ts). */
-export type Forgets = (sighting: Sighting) => boolean;
-
-/** What the events with the same weight and factor have in common. */
-interface WeightClass extends TypeAndReason {
-  readonly weight: number;
-  readonly factor: number;
-}
-
-type WeighedGroup = readonly [WeightClass, CloutGroup];
-
-/** The timestamps of the events that differ in nothing else. */
-interface Series extends EventParties {
-  readonly weightClass: WeightClass;
-  readonly sighting: Sighting;
-  readonly seconds: SortedList;
-}
-
-/** The events that affect one nara's clout. */
-interface Tally {
-  readonly byKey: Map<string, Series>;
-  /**
-   * The series by key, so that floating-point sums do not depend on the order of arrival. Undefined
-   * after a series has been added or removed.
-   */
-  sorted: readonly Series[] | undefined;
-}
-
-const createTally = (): Tally => ({ byKey: new Map(), sorted: undefined });
-
-const seriesOf = (tally: Tally): readonly Series[] => {
-  tally.sorted ??= [...tally.byKey]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, series]) => series);
-  return tally.sorted;
-};
-
 export function createClout(
   giver: CloutGiver,
   trust: CloutTrust,
-  forgets: Forgets = () => false,
+  forgetting: Forgetting = () => undefined,
 ): Clout {
   const { personality } = giver;
   const resonates = createResonance(giver);
   const halfLife = halfLifeS(personality);
-  const tallies = new Map<string, Tally>();
+  const groups = createCloutGroups(trust, forgetting);
 
   /** A reason can be any text, so all unknown reasons count as one, which bounds the classes. */
   const weightClasses = new Map<string, WeightClass>();
 
-  const changeBy = (event: SyncEvent) => {
-    if (event.kind !== "social") return undefined;
-    const { payload } = event;
+  const changeBy = ({ id, payload }: SyncEventOf<"social">) => {
     const { type, actor, target } = payload;
-    const effect = effectOf(payload, dependsOnResonance(type) && resonates(event.id));
+    const effect = effectOf(payload, dependsOnResonance(type) && resonates(id));
     if (effect === undefined) return undefined;
     const { factor, recipient } = effect;
     const reason = reasonFactor(payload.reason, personality) === undefined ? "" : payload.reason;
-    const classKey = `${type}:${reason}:${factor}`;
     const create = () => ({ type, reason, factor, weight: freshWeight(payload, personality) });
-    const client = type === "service" ? target : undefined;
-    const sighting = sightingIn(event);
-    return {
-      name: recipient === "actor" ? actor : target,
-      key: `${classKey}:${actor}:${client ?? ""}:${sighting.seen}`,
-      sighting,
-      weightClass: getOrCreate(weightClasses, classKey, create),
-      signer: actor,
-      client,
-    };
+    const weightClass = getOrCreate(weightClasses, `${type}:${reason}:${factor}`, create);
+    return { name: recipient === "actor" ? actor : target, weightClass };
   };
 
   const pointsOf = ({ weight, factor }: WeightClass, group: Timing, nowS: number) =>
@@ -173,99 +121,76 @@ export function createClout(
 
   const timingOf: Clout["timingOf"] = (event) => ({
     timesS: [secondsOf(event.tsNs)],
-    isFading: forgets(sightingIn(event)),
+    isFading: isFadingEvent(event, forgetting()),
   });
 
   const limitsOf: Clout["limitsOf"] = (name, traits = personality, atS) =>
     trust.cloutLimitsOf(name, traits, atS);
 
-  /** Merging the signers of each source leaves few groups, however many keys have signed. */
-  const groupsOf = (name: string) => {
-    const merged = new Map<WeightClass, Map<string, CloutGroup & { timesS: number[] }>>();
-    for (const series of seriesOf(tallies.get(name) ?? createTally())) {
-      const { type, reason } = series.weightClass;
-      const [source, isFading] = [sourceOf(name, series, trust), forgets(series.sighting)];
-      const groups = getOrCreate(merged, series.weightClass, () => new Map());
-      const create = () => ({ type, reason, source, timesS: [], ...(isFading && { isFading }) });
-      const { timesS } = getOrCreate(groups, isFading ? `fading ${source}` : source, create);
-      for (const atS of series.seconds.items()) timesS.push(atS);
-    }
-    return [...merged].flatMap(([weightClass, groups]) =>
-      [...groups.values()].map((group): WeighedGroup => [weightClass, group]),
-    );
-  };
-
-  const weigh = (groups: readonly WeighedGroup[], atS: number, limits: CloutLimits): CloutTerms =>
+  const weigh = (weighed: readonly WeighedGroup[], atS: number, limits: CloutLimits): CloutTerms =>
     applyLimits(
-      groups.map(([weightClass, group]) => ({
-        ...group,
+      weighed.map(([weightClass, group]) => ({
         points: pointsOf(weightClass, group, atS),
+        ...group,
       })),
       limits,
     );
 
-  const termsOf: Clout["termsOf"] = (name, nowS) => weigh(groupsOf(name), nowS, limitsOf(name));
+  const termsOf: Clout["termsOf"] = (name, nowS) => weigh(groups.of(name), nowS, limitsOf(name));
 
-  const asOf: Clout["asOf"] = (atS, withheld) => {
-    const termsThen: PastClout["termsOf"] = (name) => replayOf(name, withheld?.get(name))(atS);
-    return {
-      scores() {
-        const all = [...tallies.keys()].map((name) => [name, termsThen(name)] as const);
-        const rated = all.filter(([, terms]) => terms.length > 0);
-        return new Map(rated.map(([name, terms]) => [name, sumPoints(terms)]));
-      },
-      scoreOf: (name) => sumPoints(termsThen(name)),
-      termsOf: termsThen,
-    };
-  };
-
-  const replayOf: Clout["replayOf"] = (name, withheldS) => {
-    const groups = groupsOf(name);
-    return (atS, untilS = atS) => {
-      const earlier = groups.flatMap(([weightClass, group]): WeighedGroup[] => {
+  const replay =
+    (name: string, all: readonly WeighedGroup[], withheldS?: ReadonlySet<number>) =>
+    (atS: number, untilS = atS): CloutTerms => {
+      const earlier = all.flatMap(([weightClass, group]): WeighedGroup[] => {
         const timesS = group.timesS.filter((timeS) => timeS <= untilS && !withheldS?.has(timeS));
         return timesS.length > 0 ? [[weightClass, { ...group, timesS }]] : [];
       });
       return weigh(earlier, atS, limitsOf(name, personality, atS));
     };
-  };
 
-  const scoreOf: Clout["scoreOf"] = (name, nowS) => sumPoints(termsOf(name, nowS));
+  const asOf: Clout["asOf"] = (atS, withheld) => {
+    const termsThen = (name: string, all = groups.of(name)): CloutTerms =>
+      replay(name, all, withheld?.get(name))(atS);
+    return {
+      scores() {
+        const terms = groups.all().map(([name, all]) => [name, termsThen(name, all)] as const);
+        const rated = terms.filter(([, ofName]) => ofName.length > 0);
+        return new Map(rated.map(([name, ofName]) => [name, sumPoints(ofName)]));
+      },
+      scoreOf: (name) => sumPoints(termsThen(name)),
+      termsOf: (name) => termsThen(name),
+    };
+  };
 
   return {
     halfLifeS: halfLife,
     add(event) {
+      if (event.kind !== "social") return;
       const change = changeBy(event);
-      if (change === undefined) return;
-      const { name, key, weightClass, signer, client, sighting } = change;
-      const tally = getOrCreate(tallies, name, createTally);
-      if (!tally.byKey.has(key)) tally.sorted = undefined;
-      const create = () => ({ weightClass, signer, client, sighting, seconds: new SortedList() });
-      getOrCreate(tally.byKey, key, create).seconds.add(secondsOf(event.tsNs));
+      if (change !== undefined) groups.add(change.name, event, change.weightClass);
     },
     remove(event) {
-      const change = changeBy(event);
-      if (change === undefined) return;
-      const tally = tallies.get(change.name);
-      const seconds = tally?.byKey.get(change.key)?.seconds;
-      if (tally === undefined || seconds === undefined) return;
-      seconds.remove(secondsOf(event.tsNs));
-      if (seconds.size > 0) return;
-      tally.byKey.delete(change.key);
-      tally.sorted = undefined;
-      if (tally.byKey.size === 0) tallies.delete(change.name);
+      if (event.kind === "social") groups.remove(event);
     },
-    scores: (nowS) => new Map([...tallies.keys()].map((name) => [name, scoreOf(name, nowS)])),
-    scoreOf,
+    scores: (nowS) =>
+      new Map(
+        groups.all().map(([name, all]) => [name, sumPoints(weigh(all, nowS, limitsOf(name)))]),
+      ),
+    scoreOf: (name, nowS) => sumPoints(termsOf(name, nowS)),
     termsOf,
     asOf,
-    replayOf,
+    replayOf: (name, withheldS) => replay(name, groups.of(name), withheldS),
     timingOf,
     contributionOf(event, nowS) {
+      if (event.kind !== "social") return undefined;
       const change = changeBy(event);
       if (change === undefined) return undefined;
       const points = pointsOf(change.weightClass, timingOf(event), nowS);
-      return { name: change.name, source: sourceOf(change.name, change, trust), points };
+      return {
+        name: change.name,
+        source: sourceOfEvent(change.name, event.payload, trust),
+        points,
+      };
     },
     ownSourceOf: (name) => sourceOf(name, { signer: name, client: undefined }, trust),
     limitsOf,
@@ -287,14 +212,6 @@ export const sumWeights = (
       sum + agedWeight(fresh, nowS - atS, halfLife) * (isFading ? fadeOf(nowS - atS) : 1),
     0,
   );
-
-function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const created = create();
-  map.set(key, created);
-  return created;
-}
 
 /**
  * Estimates the points that another nara gives for a group of events, before any limit. Whether a

@@ -5,7 +5,8 @@ import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { unlimited } from "../testing/unlimited-clout.ts";
 import { limitsFor } from "../trust/clout-allowance.ts";
-import { type CloutGiver, createClout, type Forgets } from "./clout.ts";
+import { type CloutGiver, createClout } from "./clout.ts";
+import type { Forgetting } from "./clout-groups.ts";
 import type { CloutTrust } from "./clout-limits.ts";
 import { createProjections, type Projections } from "./projections.ts";
 
@@ -82,9 +83,9 @@ test("the clout at any moment equals a rebuild from the events up to it, with th
     isBelievedInFull: (name) => name === "alice",
     cloutLimitsOf: (_, traits, atS = clockS) => limitsFor(traits, atS / 1000),
   });
-  const forgets: Forgets = ({ seen }) => seen.includes("carol");
+  const forgetting: Forgetting = () => (name) => (name === "carol" ? "person" : "resident");
   const build = (events: readonly SyncEvent[], clockS: number) => {
-    const clout = createClout(giver, trustAt(clockS), forgets);
+    const clout = createClout(giver, trustAt(clockS), forgetting);
     for (const event of events) clout.add(event);
     return clout;
   };
@@ -101,6 +102,52 @@ test("the clout at any moment equals a rebuild from the events up to it, with th
       }
     }),
   );
+});
+
+test("clout follows every change of belief, role and forgetfulness between two readings", () => {
+  const world = fc.record({
+    believed: fc.subarray(names),
+    roles: fc.option(
+      fc.array(fc.constantFrom("person", "resident", "go"), { minLength: names.length }),
+      { nil: undefined, freq: 3 },
+    ),
+  });
+  const history = fc.array(anySocial, { maxLength: 60, size: "max" });
+  fc.assert(
+    fc.property(history, fc.array(world, { minLength: 2 }), (events, worlds) => {
+      let now = worlds[0]!;
+      const build = () => {
+        const trust: CloutTrust = {
+          isBelievedInFull: (name) => now.believed.includes(name),
+          cloutLimitsOf: (_, traits) => limitsFor(traits, 0),
+        };
+        const roleOf = (name: string) => now.roles?.[names.indexOf(name)] ?? "go";
+        const clout = createClout(giver, trust, () => now.roles && roleOf);
+        for (const event of events) clout.add(event);
+        return clout;
+      };
+      const kept = build();
+      for (const [index, next] of worlds.entries()) {
+        now = next;
+        const fresh = build();
+        if (index % 2 === 0) expect(kept.scores(nowS)).toEqual(fresh.scores(nowS));
+        for (const name of names)
+          expect(kept.termsOf(name, nowS)).toEqual(fresh.termsOf(name, nowS));
+      }
+    }),
+  );
+});
+
+test("reading all clout asks about each nara once, however many events there are", () => {
+  const asked: string[] = [];
+  const roleOf = (name: string) => (asked.push(name) ? "resident" : "person");
+  const clout = createClout(giver, unlimited, () => roleOf);
+  for (const event of fc.sample(anySocial, { numRuns: 2000, seed: 1 })) clout.add(event);
+  for (const atS of [nowS, nowS + 1]) {
+    clout.scores(atS);
+    expect(asked.length).toBeGreaterThan(0);
+    expect(new Set(asked).size).toBe(asked.splice(0).length);
+  }
 });
 
 const tease = (tsNs: bigint, actor = "alice", target = "bob") =>

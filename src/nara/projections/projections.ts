@@ -10,7 +10,8 @@
 import type { SyncEvent } from "../events/sync-event.ts";
 import { gridSize } from "../identity/barrio.ts";
 import type { Ledger } from "../ledger/ledger.ts";
-import { type Clout, type CloutGiver, createClout, type Forgets } from "./clout.ts";
+import { type Clout, type CloutGiver, createClout } from "./clout.ts";
+import type { Forgetting } from "./clout-groups.ts";
 import type { CloutTrust } from "./clout-limits.ts";
 import { SortedList } from "./sorted-list.ts";
 
@@ -31,10 +32,10 @@ export function createProjections(
   ledger: Pick<Ledger, "events" | "onAdd" | "onRemove">,
   giver: CloutGiver,
   trust: CloutTrust,
-  forgets?: Forgets,
+  forgetting?: Forgetting,
 ): Projections {
   const projections = {
-    clout: createClout(giver, trust, forgets),
+    clout: createClout(giver, trust, forgetting),
     teases: createTeases(),
     roundTrips: createRoundTrips(),
   };

@@ -6,8 +6,6 @@ const wastedShare = 1 / 2;
 /**
  * A sorted list of numbers. Appending an item and removing the first item take amortised constant
  * time. Other positions are found by binary search.
- *
- * This is a class, because clout needs thousands of lists, and closures would be created for each.
  */
 export class SortedList {
   #list: number[] = [];

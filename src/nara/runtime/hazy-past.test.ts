@@ -187,7 +187,7 @@ test("clout fades before its events are forgotten, so it never jumps", () => {
     soulText: "soul",
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
   };
-  const { clout } = createProjections(ledger, giver, unlimited, past.forgets);
+  const { clout } = createProjections(ledger, giver, unlimited, past.forgetting);
   const scoreOf = (name: string) => clout.scoreOf(name, state.nowMs / 1000);
   add([
     said("observation", "alice", "bob", "journey-complete"),

@@ -10,8 +10,6 @@ import { msOf, nsOfMs } from "../base/nanoseconds.ts";
 import type { Clock, Ports } from "../base/ports.ts";
 import {
   type RoleOf,
-  type Sighting,
-  showsPerson,
   type TraceContext,
   traceSweepMs,
   traceTtlMs,
@@ -26,8 +24,8 @@ import type { Keyring } from "../trust/keyring.ts";
 import type { Trust } from "../trust/trust.ts";
 
 export interface HazyPast {
-  /** Returns whether a sighting is going to be forgotten. */
-  forgets(sighting: Sighting): boolean;
+  /** Returns the naras' roles while traces are being forgotten, and otherwise undefined. */
+  forgetting(): RoleOf | undefined;
   /** Returns whether it is time to forget a trace from `atMs`. */
   hasExpired(atMs: number): boolean;
   /** Returns whether it is time to forget that any of these naras was online at `atMs`. */
@@ -90,7 +88,7 @@ export function createHazyPast(deps: HazyPastDeps): HazyPast {
   });
 
   return {
-    forgets: (sighting) => showsPerson(sighting, roleOf) && isForgetful(),
+    forgetting: () => (isForgetful() ? roleOf : undefined),
     hasExpired,
     hasForgotten: (names, atMs) =>
       hasExpired(atMs) && names.some((name) => roleOf(name) === "person"),

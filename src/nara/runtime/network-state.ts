@@ -202,7 +202,7 @@ export function createNetworkState(
     ignoredEvents,
     hazyPast,
     eventListeners,
-    projections: createProjections(ledger, identity, trust, hazyPast.forgets),
+    projections: createProjections(ledger, identity, trust, hazyPast.forgetting),
     drops,
     tracer,
     isBlocked,

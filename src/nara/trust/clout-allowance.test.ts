@@ -36,13 +36,13 @@ const sorts = [
   ]),
 ];
 const eventsOf = (actor: fc.Arbitrary<string>, target: fc.Arbitrary<string>) =>
-  fc.array(
+  fc.uniqueArray(
     fc
       .tuple(fc.constantFrom(...sorts), actor, target, fc.integer({ min: -600, max: 30 * dayS }))
       .map(([[type = "", reason = ""], actor, target, ageS]) =>
         event({ type, reason, actor, target }, ageS),
       ),
-    { maxLength: 400, size: "max" },
+    { maxLength: 400, size: "max", selector: ({ id }) => id },
   );
 const ana = fc.constant("ana");
 const residents = fc.constantFrom("resident-1", "resident-2");

@@ -1,7 +1,7 @@
 /** Blind spots: the topics of events that a nara's personality keeps out of its ledger. */
 
 import type { Personality } from "../../../nara/identity/appearance.ts";
-import type { TypeAndReason } from "../../../nara/projections/clout.ts";
+import type { TypeAndReason } from "../../../nara/projections/clout-groups.ts";
 import { findFailingTrait, storesSocial } from "../../../nara/trust/personality-filter.ts";
 
 export interface BlindSpot {

@@ -1,7 +1,7 @@
 /** The vocabulary in which every screen explains clout: a few reasons, and one main cause. */
 
 import type { Personality } from "../../../nara/identity/appearance.ts";
-import type { TypeAndReason } from "../../../nara/projections/clout.ts";
+import type { TypeAndReason } from "../../../nara/projections/clout-groups.ts";
 import { type CloutSource, sumPoints } from "../../../nara/projections/clout-limits.ts";
 import { tenthsOf } from "../../base/rounding.ts";
 import type { BlindSpot } from "./blind-spots.ts";

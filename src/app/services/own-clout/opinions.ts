@@ -14,14 +14,13 @@ import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
 import { hasSentStatus, isOnline } from "../../../nara/neighbours/neighbour.ts";
 import {
   basePoints,
-  type CloutGroup,
   dependsOnResonance,
   expectedPoints,
   freshWeight,
   halfLifeS,
   sumWeights,
-  type TypeAndReason,
 } from "../../../nara/projections/clout.ts";
+import type { CloutGroup, TypeAndReason } from "../../../nara/projections/clout-groups.ts";
 import {
   applyLimits,
   type CloutLimits,
