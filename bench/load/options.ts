@@ -13,6 +13,7 @@ export interface LoadOptions {
   readonly fault: { readonly type: "restart" | "kill"; readonly minute: number } | undefined;
   readonly villageSize: string | undefined;
   readonly profileFolder: string | undefined;
+  readonly checkout: string | undefined;
 }
 
 export const usage = `Usage: npm run load -- --visitors N --minutes M [OPTIONS]
@@ -31,6 +32,7 @@ In steady state, naras publish only every four minutes, so run for ten minutes t
   --kill-at MINUTE      kill one server and one NATS node at this time; requires --servers 2 or more
   --village-size N|off  passed to the servers
   --profile FOLDER      write a CPU profile of each server to this folder
+  --checkout FOLDER     run the server that is built there, to compare versions
   --help                show this text`;
 
 /** Each visitor needs its own address in 127.2.0.0/16. */
@@ -43,6 +45,7 @@ const table = {
   real: text,
   arrival: text,
   profile: text,
+  checkout: text,
   "restart-at": text,
   "kill-at": text,
   "village-size": text,
@@ -83,6 +86,7 @@ export function parseLoadOptions(args: string[]): Result<LoadOptions | "help"> {
       fault: type && { type, minute: read(`${type}-at`, 0, minutes) },
       villageSize: values["village-size"],
       profileFolder: values.profile,
+      checkout: values.checkout,
     });
   } catch (error) {
     return err(errorMessage(error));

@@ -34,6 +34,8 @@ export interface LoadedServers {
 
 export interface ServerUsage {
   readonly cpuS: number;
+  /** The part of `cpuS` in which no letter can be handled. */
+  readonly mainThreadS: number;
   readonly megabytes: number;
   readonly peakMegabytes: number;
 }
@@ -44,7 +46,7 @@ export interface ServerUsage {
  *   released even if a later step fails
  */
 export async function startLoadedServers(
-  { servers: count, villageSize, profileFolder }: LoadOptions,
+  { servers: count, villageSize, profileFolder, checkout }: LoadOptions,
   onCleanup: (stop: () => unknown) => void,
 ): Promise<LoadedServers> {
   const folder = mkdtempSync(join(tmpdir(), "nara-load-"));
@@ -71,7 +73,7 @@ export async function startLoadedServers(
   const stop = async () =>
     void (await Promise.all(current().map((server) => end(server, "SIGTERM"))));
   onCleanup(stop);
-  while (runs.length < count) runs.push([await startBuiltServer(options, nodeOptions)]);
+  while (runs.length < count) runs.push([await startBuiltServer(options, nodeOptions, checkout)]);
   const proxy = nats && (await startRoundRobin(current().map(({ port }) => port)));
   onCleanup(() => proxy?.stop());
   const findMetrics = async (pattern: RegExp) =>
@@ -84,6 +86,7 @@ export async function startLoadedServers(
         const all = processes.map((server) => lastUsage.get(server) ?? resourcesOf(server));
         return {
           cpuS: all.reduce((sum, { cpuS }) => sum + cpuS, 0),
+          mainThreadS: all.reduce((sum, { mainThreadS }) => sum + mainThreadS, 0),
           megabytes: all.at(-1)?.megabytes ?? 0,
           peakMegabytes: Math.max(...all.map(({ peakMegabytes }) => peakMegabytes)),
         };

@@ -23,6 +23,8 @@ export interface Crowd {
 
 /** Maximum number of server log lines in the summary. */
 const maxLogLines = 20;
+/** A server is at its limit when the p95 latency of letters is this many times that of an idle one. */
+const slowRatio = 5;
 
 export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: LetterProbe) {
   const { all, real, correspondence } = crowd;
@@ -32,6 +34,7 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
     atMs: performance.now(),
     bytes: real.map((visitor) => totalOf(visitor.received())),
     serversS: servers.usage().map(({ cpuS }) => cpuS),
+    mainThreadsS: servers.usage().map(({ mainThreadS }) => mainThreadS),
     ownS: (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   });
   /** Returns the CPU usage since an earlier measurement, in percent of one core. */
@@ -47,6 +50,8 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
   let last = first;
   /** The numbers of samples that earlier progress lines have covered. */
   let reported = { letters: 0, waits: 0 };
+  /** The visitors online at the end of the first minute in which letters were slow. */
+  let slowAtVisitors: number | null = null;
   const percentsByMinute: (readonly number[])[] = [];
   const cpuSecondsByMinute: (readonly number[])[] = [];
 
@@ -65,18 +70,17 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
         last.serversS.map((usedS, index) => usedS - (before.serversS[index] ?? 0)),
       );
       const bytes = last.bytes.map((total, index) => total - (before.bytes[index] ?? 0));
-      const serverTexts = servers
-        .usage()
-        .map(
-          ({ megabytes }, index) =>
-            `server ${percents.servers[index]} % ${Math.round(megabytes)} MB`,
-        );
+      const serverTexts = servers.usage().map(({ megabytes, mainThreadS }, index) => {
+        const mainThread = `main thread ${toTenths(mainThreadS - (before.mainThreadsS[index] ?? 0))} s`;
+        return `server ${percents.servers[index]} % (${mainThread}) ${Math.round(megabytes)} MB`;
+      });
       const { lettersSent, lettersArrived, syncErrors } = correspondence.totals();
       const report = await probe.report();
       const latency = summariseLatency({
         ...report,
         arrivals: report.arrivals.slice(reported.letters),
       });
+      if (latency.p95Ratio >= slowRatio) slowAtVisitors ??= online();
       const waits = distributionOf(crowd.secondsUntilOnline.slice(reported.waits));
       reported = { letters: report.arrivals.length, waits: crowd.secondsUntilOnline.length };
       return [
@@ -100,6 +104,7 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
       failures: crowd.failures,
       secondsUntilOnline: distributionOf(crowd.secondsUntilOnline),
       letterLatencyMs: summariseLatency(await probe.report()),
+      slowAtVisitors,
       rejections: await servers.rejections(),
       villages: await servers.villages(),
       firstThreeMinutesKb: spreadOf(real.flatMap((visitor) => visitor.firstThreeMinutes() ?? [])),

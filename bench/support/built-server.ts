@@ -55,10 +55,14 @@ export function resourcesOf({ pid }: Program) {
   const status = existsSync(folder) ? readFileSync(`${folder}/status`, "utf8") : "";
   // Read utime and stime, which are in 1/100 s. Fields are counted from the end of the
   // parenthesised command name, because the name may contain spaces (proc_pid_stat(5)).
-  const stat = status === "" ? "" : readFileSync(`${folder}/stat`, "utf8");
-  const [user, kernel] = stat.replace(/.*\) /s, "").split(" ").slice(11);
+  const cpuSecondsIn = (file: string): number => {
+    const stat = status === "" ? "" : readFileSync(`${folder}/${file}`, "utf8");
+    const [user, kernel] = stat.replace(/.*\) /s, "").split(" ").slice(11);
+    return (Number(user) + Number(kernel)) / 100;
+  };
   return {
-    cpuS: (Number(user) + Number(kernel)) / 100,
+    cpuS: cpuSecondsIn("stat"),
+    mainThreadS: cpuSecondsIn(`task/${pid}/stat`),
     megabytes: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1024,
     peakMegabytes: Number(/VmHWM:\s+(\d+)/.exec(status)?.[1]) / 1024,
   };
