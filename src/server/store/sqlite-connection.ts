@@ -1,11 +1,11 @@
 /**
  * Runs reads and writes on a SQLite database, with group commit.
  *
- * - Writes wait for the next commit, which they share, and resolve after it.
- * - A transaction begins and ends within one task, so a read never sees uncommitted data.
- * - SQLite's API is synchronous. After a commit, the next one therefore waits for as long as that
- *   one took, so that even a slow disk takes at most half of the event loop's time. For the same
- *   reason, the write lock is polled while another process holds it.
+ * - Writes wait for the next commit, which they share, and resolve when it is on the disk.
+ * - A transaction begins and ends within one task, so a read never sees uncommitted data. It can
+ *   see a commit that is still being flushed.
+ * - SQLite's API is synchronous, so the write-ahead log is flushed in Node's thread pool instead,
+ *   and the write lock is polled while another process holds it.
  * - Nothing waits for a reader, because a backup tool can hold its transaction indefinitely.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
@@ -18,6 +18,7 @@ import {
   describeFailure,
   rebuildDatabase,
   type SqliteDatabase,
+  takeOverFlushing,
   writeSchemaVersion,
 } from "./sqlite-file.ts";
 import { bookkeepingBytes, type ScrubResult, type Store, StoreError } from "./store.ts";
@@ -61,6 +62,7 @@ export function createConnection(
   database: SqliteDatabase,
   file: string,
 ): SqliteConnection {
+  const wal = takeOverFlushing(database, file);
   database.exec("PRAGMA busy_timeout = 0");
   const checkpoint = database.prepare<{ busy: number }>("PRAGMA wal_checkpoint(TRUNCATE)");
   const logError = createWarn((line) => log({ ...line, level: "error" }), clock.monotonicMs);
@@ -89,7 +91,7 @@ export function createConnection(
   }
 
   /** Repeats `attempt` while another connection holds a lock that it needs. */
-  async function whenUnlocked(attempt: () => void): Promise<void> {
+  async function whenUnlocked<Output>(attempt: () => Output): Promise<Output> {
     const deadlineMs = clock.monotonicMs() + limits.hosting.databaseLockMs;
     for (;;) {
       try {
@@ -102,32 +104,29 @@ export function createConnection(
     }
   }
 
-  /** Commits the writes together, and returns how long that took, in milliseconds. */
-  function transact(writes: readonly PendingWrite[]): number {
-    const startMs = clock.monotonicMs();
+  /** Commits the writes together, and returns the functions that report their results. */
+  function transact(writes: readonly PendingWrite[]): readonly (() => void)[] {
     database.exec("BEGIN IMMEDIATE");
     try {
       const acknowledgements = writes.map((write) => write.apply());
       database.exec("COMMIT");
-      for (const acknowledge of acknowledgements) acknowledge();
-      return clock.monotonicMs() - startMs;
+      return acknowledgements;
     } finally {
       if (database.isTransaction) database.exec("ROLLBACK");
     }
   }
 
   async function commit(writes: readonly PendingWrite[]): Promise<void> {
-    let durationMs = 0;
     try {
-      await whenUnlocked(() => {
-        durationMs = transact(writes);
-      });
+      const acknowledgements = await whenUnlocked(() => transact(writes));
+      await wal.flush();
+      for (const acknowledge of acknowledgements) acknowledge();
     } catch (error) {
       const failure = report(error);
       if (health.state !== "damaged") health = { state: "unwritable", reason: failure.message };
       for (const write of writes) write.reject(failure);
     }
-    await (durationMs < 1 ? nextTurn() : sleep(durationMs));
+    await nextTurn();
   }
 
   async function commitQueue(): Promise<void> {
@@ -199,6 +198,7 @@ export function createConnection(
     await Promise.allSettled([committing, rebuilding]);
     // If this succeeds, the database file is complete without its log.
     if (health.state === "working") truncateWal();
+    wal.close();
     database.close();
   }
 

@@ -3,7 +3,16 @@
  * errors mean for the operator.
  */
 import { once } from "node:events";
-import { accessSync, constants, statSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  closeSync,
+  constants,
+  fdatasync,
+  openSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { dirname } from "node:path";
 import { Worker } from "node:worker_threads";
@@ -148,6 +157,28 @@ export function openDatabase(file: string): SqliteDatabase {
     database.close();
     throw error;
   }
+}
+
+/**
+ * Stops SQLite from waiting for the disk in each commit. A commit is then durable after `flush`.
+ * SQLite still flushes around a checkpoint, which keeps the database consistent. It holds no lock
+ * on the log, so closing this descriptor releases none.
+ */
+export function takeOverFlushing(database: SqliteDatabase, file: string) {
+  // The first read creates the log, which then exists for as long as this connection.
+  readSchemaVersion(database, file);
+  const wal = openSync(`${realpathSync(file)}-wal`, "r+");
+  database.exec("PRAGMA synchronous = NORMAL");
+  return {
+    /** A failure counts as damage, because the system may have discarded the unwritten pages. */
+    flush: () =>
+      new Promise<void>((resolve, reject) =>
+        fdatasync(wal, (error) =>
+          error ? reject(createDamageError(`its log cannot be flushed: ${error.code}`)) : resolve(),
+        ),
+      ),
+    close: () => closeSync(wal),
+  };
 }
 
 /** Opens a database that may be damaged. Not even closing it changes the file or its log. */

@@ -1,6 +1,7 @@
-import { readFileSync, statSync } from "node:fs";
+import fs, { readFileSync, statSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { setImmediate } from "node:timers/promises";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { limits } from "../base/limits.ts";
@@ -14,6 +15,17 @@ import { tables } from "./tables.ts";
 const value = bytesOf("value");
 const textOf = (file: string): string =>
   readFileSync(file, "latin1") + readFileSync(`${file}-wal`, "latin1");
+
+/** Holds back the next flush of a file. Resolves with the file's inode, and the callback that ends it. */
+const holdNextFlush = () =>
+  new Promise<{ inode: number; end: fs.NoParamCallback }>((resolve) => {
+    const spy = vi.spyOn(fs, "fdatasync").mockImplementation((descriptor, end) => {
+      spy.mockRestore();
+      syncBuiltinESMExports();
+      resolve({ inode: fs.fstatSync(descriptor).ino, end });
+    });
+    syncBuiltinESMExports();
+  });
 
 storeAcceptance("SQLite", async () => {
   const { open, clock } = createTemporaryDatabase();
@@ -114,6 +126,34 @@ test("a read overtakes waiting writes only if they cannot change its result", as
   void table.replace("alice", value, bytesOf("other"));
   void table.replace("alice", value, value);
   expect(await table.get("alice")).toEqual(bytesOf("other"));
+});
+
+test("a write is neither confirmed nor read before it is on the disk, and other reads go on", async () => {
+  const { open, file } = createTemporaryDatabase();
+  const table = (await open()).table(tables.naras);
+  await table.put("bob", value);
+  const flushing = holdNextFlush();
+  const written = table.put("alice", value);
+  const flush = await flushing;
+  expect(flush.inode).toBe(statSync(`${file}-wal`).ino);
+
+  const waiting = [written, table.get("alice"), table.list("a"), table.create("alice", value)];
+  expect(await table.get("bob")).toEqual(value);
+  expect(await Promise.race([...waiting, setImmediate("waiting")])).toBe("waiting");
+  flush.end(null);
+  expect(await Promise.all(waiting)).toEqual(["stored", value, ["alice"], "exists"]);
+});
+
+test("after a failed flush, the store reports an outage and confirms nothing", async () => {
+  const store = await createTemporaryDatabase().open();
+  const table = store.table(tables.naras);
+  const flushing = holdNextFlush();
+  const written = table.put("alice", value);
+  (await flushing).end(Object.assign(new Error("i/o error"), { code: "EIO" }));
+  expect(await written).toBe("failed");
+  expect(store.outage()).toMatch(/cannot be flushed: EIO.*nara-tab repair/);
+  expect(await table.create("alice", value)).toBe("failed");
+  await expect(table.get("alice")).rejects.toThrow(StoreError);
 });
 
 test("a damaged value is an error that affects no other entry", async () => {

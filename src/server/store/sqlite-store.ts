@@ -121,7 +121,7 @@ type ValueCondition = (stored: Uint8Array | undefined) => boolean;
 interface UncommittedOperation {
   readonly result: Promise<unknown>;
   /** Whether the operation would change the value, and not only its TTL. */
-  readonly wouldChange: ValueCondition;
+  wouldChange: ValueCondition;
 }
 
 function openTable(
@@ -193,11 +193,16 @@ function openTable(
     key: string,
     { apply, wouldChange, bytes }: { apply(): Output; wouldChange: ValueCondition; bytes?: number },
   ): Promise<Output> {
-    const operation = { result: connection.write(apply, bytes), wouldChange };
+    const result: Promise<Output> = connection.write(() => {
+      // From now on, a read would see a value that may not be on the disk yet.
+      operation.wouldChange = () => true;
+      return apply();
+    }, bytes);
+    const operation: UncommittedOperation = { result, wouldChange };
     const operations = uncommitted.get(key) ?? new Set();
     uncommitted.set(key, operations.add(operation));
     try {
-      return await operation.result;
+      return await result;
     } finally {
       operations.delete(operation);
       if (operations.size === 0) uncommitted.delete(key);
