@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { createSystemRandom } from "./random.ts";
 
 test("the requested number of bytes is returned, even above the limit of getRandomValues", () => {
@@ -22,4 +22,11 @@ test("fractions are in [0, 1) and evenly distributed", () => {
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
   // 0.5 ± 12 standard errors of 0.29 / √20 000.
   expect(Math.abs(mean - 0.5)).toBeLessThan(0.025);
+});
+
+test("fractions share their calls of getRandomValues, and none is repeated", () => {
+  const spy = vi.spyOn(crypto, "getRandomValues");
+  onTestFinished(() => spy.mockRestore());
+  expect(new Set(Array.from({ length: 640 }, createSystemRandom().fraction)).size).toBe(640);
+  expect(spy).toHaveBeenCalledTimes(10);
 });

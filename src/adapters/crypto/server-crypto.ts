@@ -2,14 +2,7 @@
  * Implements the `Crypto` port (Ed25519) for a Node process that runs many naras, with a shared
  * cache of valid signatures (docs/explanation/events.md).
  */
-import {
-  createHash,
-  createPrivateKey,
-  createPublicKey,
-  type KeyObject,
-  sign,
-  verify,
-} from "node:crypto";
+import { createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify } from "node:crypto";
 import pLimit from "p-limit";
 import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
@@ -146,12 +139,16 @@ function createFallback(clock: Pick<Clock, "yieldToEventLoop">): Pick<Crypto, "v
  * concatenation of key, signature and message would be ambiguous.
  */
 const digestOf = ({ publicKey, signature, message }: SignatureClaim): string =>
-  createHash("sha256")
-    .update(`${publicKey.length} ${signature.length} `)
-    .update(publicKey)
-    .update(signature)
-    .update(message)
-    .digest("binary");
+  hash(
+    "sha256",
+    Buffer.concat([
+      Buffer.from(`${publicKey.length} ${signature.length} `),
+      publicKey,
+      signature,
+      message,
+    ]),
+    "binary",
+  );
 
 function keyPair(seed: Uint8Array): KeyPair {
   const key = Buffer.concat([pkcs8Prefix, seed]);

@@ -22,6 +22,8 @@ export const validItemsOf = <Item>(item: v.GenericSchema<unknown, Item>) =>
     ),
   );
 
+const jsonSchema = v.pipe(v.string(), v.parseJson());
+
 /**
  * Parses and validates JSON. Returns undefined if `json` is missing, malformed or does not match
  * the schema.
@@ -30,6 +32,7 @@ export function parseJsonAs<Value>(
   schema: v.GenericSchema<unknown, Value>,
   json: string | undefined,
 ): Value | undefined {
-  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), json);
+  const value = v.safeParse(jsonSchema, json);
+  const parsed = value.success ? v.safeParse(schema, value.output) : value;
   return parsed.success ? parsed.output : undefined;
 }

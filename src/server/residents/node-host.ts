@@ -30,12 +30,10 @@ const mib = 1024 * 1024;
 
 export function createNodeHost(): HostInfo {
   const model = readTextFile("/proc/device-tree/model");
+  const sample = createSampler();
   return {
-    load: () => {
-      const [oneMinute = 0] = loadavg();
-      return oneMinute / availableParallelism();
-    },
-    metrics: createMetricsSampler(),
+    load: () => sample().load,
+    metrics: () => sample().metrics,
     badges: {
       hostname: hostname(),
       raspberryPi: model.ok && model.value.includes("Raspberry Pi"),
@@ -55,35 +53,37 @@ export function minuteOfDay(): number {
 }
 
 /**
- * Returns a function that samples the process metrics. Samples are cached for a second, because
- * every resident reads them several times a second.
+ * Returns a function that samples the load and the process metrics. Samples are cached for a second,
+ * because every resident reads them several times a second.
  */
-function createMetricsSampler(): () => HostMetrics {
+function createSampler(): () => ReturnType<typeof measure> {
   let measuredAtMs = performance.now();
   let spent = process.cpuUsage();
-  let metrics = measure(0);
+  let sample = measure(0);
   return () => {
     const passedMs = performance.now() - measuredAtMs;
-    if (passedMs < 1000) return metrics;
+    if (passedMs < 1000) return sample;
     const { user, system } = process.cpuUsage(spent);
-    metrics = measure(Math.round((user + system) / passedMs) / 10);
+    sample = measure(Math.round((user + system) / passedMs) / 10);
     measuredAtMs += passedMs;
     spent = process.cpuUsage();
-    return metrics;
+    return sample;
   };
 }
 
 /**
- * Samples memory and uptime.
+ * Samples load, memory and uptime.
  * @param procCpuPercent the CPU usage, where 100 is one core
  */
-function measure(procCpuPercent: number): HostMetrics {
+function measure(procCpuPercent: number) {
   const { heapUsed, heapTotal, rss } = process.memoryUsage();
-  return {
+  const [oneMinute = 0] = loadavg();
+  const metrics: HostMetrics = {
     uptimeS: uptime(),
     memAllocMb: heapUsed / mib,
     memHeapMb: heapTotal / mib,
     memSysMb: rss / mib,
     procCpuPercent,
   };
+  return { load: oneMinute / availableParallelism(), metrics };
 }
