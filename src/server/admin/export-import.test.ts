@@ -278,3 +278,27 @@ test("an import replaces the file of --souls only with --replace", async () => {
   expect(fs.readFileSync(file, "utf8")).toContain(souls);
   expect(await soulsIn(target)).toBe(souls);
 });
+
+test.each([
+  { entries: 1000, bytes: 100, together: 256 },
+  { entries: 20, bytes: 1_000_000, together: 16 },
+])("an import commits $together entries of $bytes bytes together", async (size) => {
+  const { source, target, exportFrom, importInto } = setUp();
+  for (let index = 0; index < size.entries; index++)
+    await source.table(tables.backup).put(`${index}`, new Uint8Array(size.bytes));
+  await exportFrom(source);
+  let [pending, mostPending] = [0, 0];
+  const table: Store["table"] = (spec) => ({
+    ...target.table(spec),
+    put(...entry) {
+      mostPending = Math.max(mostPending, ++pending);
+      return target
+        .table(spec)
+        .put(...entry)
+        .finally(() => pending--);
+    },
+  });
+  expect((await importInto({ ...target, table })).ok).toBe(true);
+  expect(await target.table(tables.backup).list("")).toHaveLength(size.entries);
+  expect(mostPending).toBe(size.together);
+});

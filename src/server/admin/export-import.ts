@@ -214,6 +214,9 @@ const lineSchema = v.variant("type", [
   v.object({ type: v.literal("end"), entries: count }),
 ]);
 
+/** Each chunk that is compressed or decompressed costs a round trip to another thread. */
+const chunkBytes = 65_536;
+
 /**
  * Encodes an export file. If `entries` throws, the error propagates, and the output has no end
  * line.
@@ -222,19 +225,24 @@ async function* encodeExport(
   entries: AsyncIterable<ExportedEntry>,
   createdAt: Date,
 ): AsyncIterable<Uint8Array> {
-  async function* lines() {
-    yield { type: "nara-tab export", format: currentFormat, createdAt };
+  const toLine = (value: object): string => `${JSON.stringify(value)}\n`;
+  async function* text() {
+    let chunk = toLine({ type: "nara-tab export", format: currentFormat, createdAt });
     let written = 0;
     for await (const { value, ...entry } of entries) {
-      yield { type: "entry", ...entry, value: Buffer.from(value).toString("base64") };
+      chunk += toLine({ type: "entry", ...entry, value: Buffer.from(value).toString("base64") });
       written += 1;
+      if (chunk.length < chunkBytes) continue;
+      yield chunk;
+      chunk = "";
     }
-    yield { type: "end", entries: written };
+    yield chunk + toLine({ type: "end", entries: written });
   }
-  async function* text() {
-    for await (const line of lines()) yield `${JSON.stringify(line)}\n`;
-  }
-  yield* pipeline(Readable.from(text()), createGzip({ level: constants.Z_BEST_SPEED }), () => {});
+  yield* pipeline(
+    Readable.from(text()),
+    createGzip({ level: constants.Z_BEST_SPEED, chunkSize: chunkBytes }),
+    () => {},
+  );
 }
 
 /**
@@ -247,22 +255,23 @@ async function decodeExport(
   input: AsyncIterable<Uint8Array>,
   handle: (entry: ExportedEntry) => Promise<void> | undefined,
 ): Promise<number> {
-  const text = pipeline(Readable.from(input), createGunzip(), () => {});
+  const text = pipeline(Readable.from(input), createGunzip({ chunkSize: chunkBytes }), () => {});
   let format: number | undefined;
   let read = 0;
   let isComplete = false;
   try {
-    for await (const line of splitLines(text)) {
-      if (format === undefined) {
-        format = parseHeader(line);
-        continue;
+    for await (const lines of splitLines(text))
+      for (const line of lines) {
+        if (format === undefined) {
+          format = parseHeader(line);
+          continue;
+        }
+        const parsed = parseJsonAs(lineSchema, line);
+        if (parsed === undefined || isComplete) throw new Error(corruptMessage);
+        if (parsed.type === "end") isComplete = parsed.entries === read;
+        else await handle({ ...parsed, value: Buffer.from(parsed.value, "base64") });
+        read += 1;
       }
-      const parsed = parseJsonAs(lineSchema, line);
-      if (parsed === undefined || isComplete) throw new Error(corruptMessage);
-      if (parsed.type === "end") isComplete = parsed.entries === read;
-      else await handle({ ...parsed, value: Buffer.from(parsed.value, "base64") });
-      read += 1;
-    }
   } catch (error) {
     if (!errorCode(error)?.startsWith("Z_")) throw error;
     throw new Error(format ? corruptMessage : "the file is damaged, or is not an export");
@@ -283,16 +292,16 @@ function parseHeader(line: string): number {
 }
 
 /**
- * Splits a stream into lines, with backpressure. `readline` would buffer a thousand lines of up to
+ * Yields the lines that each chunk completes, with backpressure. `readline` would buffer a thousand lines of up to
  * 1.4 MB each.
  */
-async function* splitLines(input: Readable): AsyncIterable<string> {
+async function* splitLines(input: Readable): AsyncIterable<readonly string[]> {
   let rest = "";
   for await (const chunk of input.setEncoding("utf8")) {
     const [first = "", ...others] = String(chunk).split("\n");
     const lines = [rest + first, ...others];
     rest = lines.pop() ?? "";
-    yield* lines;
+    yield lines;
   }
 }
 
@@ -304,10 +313,10 @@ interface Summary {
 }
 
 /**
- * The number of concurrent writes. With values of up to 1 MB, this stays below the 48 MB of pending
- * writes that the store allows.
+ * The writes of a batch share a commit, which waits for the disk. The bytes stay below the 48 MB of
+ * pending writes that the store allows.
  */
-const concurrency = 32;
+const maxBatch = { entries: 256, bytes: 16_000_000 };
 
 /**
  * The tables that an import only adds to, because a restore must undo no erasure and lift no block.
@@ -429,10 +438,14 @@ async function replaceData(
     showProgress(`Importing ${spec.name} (${done} of ${summary.entries} entries)`);
   };
   const batch: ExportedEntry[] = [];
+  let batchBytes = 0;
   const flush = async (): Promise<void> => void (await Promise.all(batch.splice(0).map(put)));
-  await decodeExport(readFromStart(file), (entry) =>
-    batch.push(entry) < concurrency ? undefined : flush(),
-  );
+  await decodeExport(readFromStart(file), (entry) => {
+    batchBytes = entry.value.length + (batch.length === 0 ? 0 : batchBytes);
+    return batch.push(entry) < maxBatch.entries && batchBytes < maxBatch.bytes
+      ? undefined
+      : flush();
+  });
   await flush();
   await converter?.write(store);
 
@@ -460,7 +473,7 @@ async function deleteReplacedEntries({ store, showProgress }: ProcessDeps): Prom
   for (const spec of exportedTables.filter((spec) => !retainedTables.includes(spec))) {
     const table = store.table(spec);
     const keys = await table.list("");
-    await pLimit(concurrency).map(keys, async (key, index) => {
+    await pLimit(maxBatch.entries).map(keys, async (key, index) => {
       if (!(await isErasedMarker(spec, key))) await table.delete(key);
       showProgress(`Deleting the old ${spec.name} (${index + 1} of ${keys.length} entries)`);
     });
@@ -472,8 +485,10 @@ async function markFormat(store: Store, version: StoredFormat): Promise<void> {
     throw new Error("the target cannot be written");
 }
 
+const specsByName = new Map([...exportedTables, ...oldTables].map((spec) => [spec.name, spec]));
+
 function specOf({ table }: ExportedEntry) {
-  const spec = [...exportedTables, ...oldTables].find(({ name }) => name === table);
+  const spec = specsByName.get(table);
   if (spec !== undefined) return spec;
   throw new Error(`the file is damaged or from a newer version: the table "${table}" is unknown`);
 }
@@ -512,7 +527,7 @@ async function spool({ stdin, options }: ProcessDeps): Promise<FileHandle> {
  */
 async function* readFromStart(file: FileHandle): AsyncIterable<Uint8Array> {
   for (let position = 0; ; ) {
-    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(65_536), position });
+    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(chunkBytes), position });
     if (bytesRead === 0) return;
     position += bytesRead;
     yield buffer.subarray(0, bytesRead);
