@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
+import { waitUntil } from "../support/wait-until.ts";
 import { addStoredUsers, userName } from "./stored-users.ts";
 import { type Interface, type Row, timeOf } from "./table.ts";
 
@@ -85,12 +86,24 @@ export const command: Interface<Session> = {
       isOnce: true,
       measure: async (session) => {
         session.server = await startBuiltServer(
-          ["--data-dir", session.dataDir],
+          ["--data-dir", session.dataDir, "--verbose"],
           [],
           session.checkout,
         );
         return session.server.startMs;
       },
+    },
+    {
+      feature: "then, until the residents have their memories back",
+      maxRatio: 100,
+      growth: "linear",
+      isOnce: true,
+      measure: ({ server }) =>
+        timeOf(() =>
+          waitUntil("all residents are restored", () =>
+            /restored \d+ summ/.test(`${server?.output()}`),
+          ),
+        ),
     },
     {
       feature: "health",

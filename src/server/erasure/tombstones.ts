@@ -13,6 +13,7 @@
 
 import { sha256Hex } from "#sha256";
 import { fingerprintLength } from "../../app/base/removals.ts";
+import { memoize } from "../../nara/base/bounded-map.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -65,10 +66,14 @@ const parsePendingKey = (key: string): PendingErasure => ({
 });
 
 /** Returns a live view of the naras that have a tombstone in the given set. */
-export const createErasedSet = (tombstones: ReadonlySet<string>): NaraSet => ({
-  hasName: (name) => tombstones.size > 0 && tombstones.has(nameTombstone(name)),
-  hasKey: (publicKey) => tombstones.size > 0 && tombstones.has(keyTombstone(publicKey)),
-});
+export function createErasedSet(tombstones: ReadonlySet<string>): NaraSet {
+  // Each event is checked, and a village's events repeat the same few names.
+  const tombstoneOf = memoize(4096, nameTombstone);
+  return {
+    hasName: (name) => tombstones.size > 0 && tombstones.has(tombstoneOf(name)),
+    hasKey: (publicKey) => tombstones.size > 0 && tombstones.has(keyTombstone(publicKey)),
+  };
+}
 
 /** Reads all records with a single listing of keys. */
 export async function readErasureRecords(store: Store): Promise<ErasureRecords> {
