@@ -8,6 +8,9 @@ import { findForwardedClient, parseForwardedEntry } from "./client-ips.ts";
 /** A token for the `Connection` header. That header is hop-by-hop, so HTTP proxies replace it. */
 export const directToken = "nara-direct";
 
+/** A nonce that every response repeats. A response without it is a cache's or a proxy's. */
+export const nonceHeader = "nara-nonce";
+
 /** Headers in which CDNs name the client. They survive a proxy that resets `X-Forwarded-For`. */
 const cdnHeaders = ["cf-connecting-ip", "true-client-ip", "fastly-client-ip", "fly-client-ip"];
 

@@ -12,7 +12,11 @@ import type { Clock, RelayStatus } from "../../nara/base/ports.ts";
 import { readBuildMarker } from "../../shared/build-marker.ts";
 import { relayStatusSchema } from "../../tunnel/handshake.ts";
 import { limitMessages, peerOf } from "../admission/client-ips.ts";
-import { forwardingReportSchema, reportForwarding } from "../admission/forwarding-report.ts";
+import {
+  forwardingReportSchema,
+  nonceHeader,
+  reportForwarding,
+} from "../admission/forwarding-report.ts";
 import { dataOnlyHeaders, type HttpExchange } from "../admission/http-server.ts";
 import { limits } from "../base/limits.ts";
 import type { IpRange } from "../base/network-address.ts";
@@ -22,9 +26,6 @@ import type { WebRoutes } from "./web-routes.ts";
 
 /** Accepts the query parameters `nonce` and `origin`, and every method. */
 export const diagnosticsPath = "/diagnostics";
-
-/** A nonce that every response repeats. A response without it is a cache's or a proxy's. */
-export const nonceHeader = "nara-nonce";
 
 const storageKindSchema = v.picklist([
   "none",

@@ -14,10 +14,9 @@ import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { webSockets } from "../../adapters/commonjs.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { doctorUserAgent } from "../../relay/admission/client-ips.ts";
-import { directToken } from "../../relay/admission/forwarding-report.ts";
+import { directToken, nonceHeader } from "../../relay/admission/forwarding-report.ts";
 import { mb } from "../../relay/base/limits.ts";
 import { errorCode } from "../../relay/base/text-file.ts";
-import { nonceHeader } from "../../relay/web/diagnostics.ts";
 
 export interface ProbeClient {
   request(path: string, options?: ProbeRequest): Promise<ProbeResult>;

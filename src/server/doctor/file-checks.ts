@@ -3,7 +3,8 @@
 import { randomBytes } from "node:crypto";
 import { getMimeType } from "hono/utils/mime";
 import pLimit from "p-limit";
-import { type Diagnostics, diagnosticsPath, nonceHeader } from "../../relay/web/diagnostics.ts";
+import { nonceHeader } from "../../relay/admission/forwarding-report.ts";
+import { type Diagnostics, diagnosticsPath } from "../../relay/web/diagnostics.ts";
 import { etagOf, hashedName } from "../../relay/web/static-pages.ts";
 import { addresses } from "../../shared/addresses.ts";
 import { readBuildMarker } from "../../shared/build-marker.ts";

@@ -38,6 +38,12 @@ test.each([
   expect(files.join()).not.toMatch(/\/launch-/);
 });
 
+test("the health check loads none of the packages that serve", () => {
+  const files = filesLoadedBy("main.js", ["health", "--port", "0"]);
+  expect(files.join()).toMatch(/\/health-/);
+  expect(packagesIn(files)).not.toMatch(/nats|hono|prom-client|web-push/);
+});
+
 test("the library loads none of the server's options, and no cipher that it does not use", () => {
   const files = filesLoadedBy("library.js", []).join();
   expect(files).toContain("@noble/curves/ed25519.js");
