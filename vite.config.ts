@@ -21,6 +21,7 @@ import {
   precompress,
   stageOf,
 } from "./scripts/loading-plugins.ts";
+import { slimMqtt } from "./scripts/mqtt/plugin.ts";
 import { writePrivacyPage } from "./scripts/privacy-plugin.ts";
 import { privacyFile } from "./src/shared/privacy-file.ts";
 
@@ -28,7 +29,12 @@ import { privacyFile } from "./src/shared/privacy-file.ts";
 const define = { injectedBuildId: computeBuildId(process.env.VITE_PLAZA_URL) };
 
 /** Absolute, because the checkout itself may lie under a folder `src/nara`. */
-const coreFolder = `${normalizePath(resolve("src/nara"))}/`;
+const coreFolders = ["src/nara", "src/app"].map((folder) => `${normalizePath(resolve(folder))}/`);
+/** The core has no global state, so a module whose exports are not used can be left out. */
+const treeshake = {
+  moduleSideEffects: (id: string) =>
+    coreFolders.some((folder) => normalizePath(id).startsWith(folder)) ? false : undefined,
+};
 
 /** The relay's options, and the choices in the server's that the relay and the library know too. */
 const sharedOptionModules =
@@ -135,6 +141,7 @@ export default defineConfig({
       },
       build: {
         rolldownOptions: {
+          treeshake,
           preserveEntrySignatures: "allow-extension",
           output: {
             codeSplitting: {
@@ -151,14 +158,7 @@ export default defineConfig({
       build: {
         emptyOutDir: false,
         copyPublicDir: false,
-        rolldownOptions: {
-          input: "village.html",
-          // The core has no global state, so what the village does not call can be left out.
-          treeshake: {
-            moduleSideEffects: (id) =>
-              normalizePath(id).startsWith(coreFolder) ? false : undefined,
-          },
-        },
+        rolldownOptions: { input: "village.html", treeshake },
       },
     },
     embed: embedScript("src/ui/embed/loader.ts", "embed.js"),
@@ -199,10 +199,10 @@ export default defineConfig({
   },
   worker: {
     format: "es",
-    plugins: () => [listChunks()],
+    plugins: () => [slimMqtt(), listChunks()],
     // The worker's file name has no hash, so that pages of different builds connect to the same
     // SharedWorker and can detect the mismatch.
-    rolldownOptions: { output: { entryFileNames: "[name].js" } },
+    rolldownOptions: { treeshake, output: { entryFileNames: "[name].js" } },
   },
   server: {
     // Serve only sources, because the checkout may contain a data folder with the residents' souls.

@@ -10,6 +10,8 @@ import { build, runnerImport } from "vite";
 // Node 20 cannot import TypeScript.
 /** @type {{ module: typeof import("./licences-plugin.ts") }} */
 const { module: licences } = await runnerImport("./scripts/licences-plugin.ts");
+/** @type {{ module: typeof import("./mqtt/plugin.ts") }} */
+const { module: mqtt } = await runnerImport("./scripts/mqtt/plugin.ts");
 
 // Leave npm packages external. All other code is built for the browser target, so that it runs in
 // any runtime.
@@ -31,7 +33,7 @@ await build({
   configFile: false,
   publicDir: false,
   logLevel: "error",
-  plugins: [licences.writeLicences()],
+  plugins: [mqtt.slimMqtt(), licences.writeLicences()],
   build: {
     outDir: "dist/library",
     emptyOutDir: false,

@@ -1,9 +1,8 @@
 /**
  * Generates the licence file of a build. Vite's `build.license` is not enough, because it lists the
- * chunks of a single build, without its workers or the packages that a dependency has prebundled.
+ * chunks of a single build, without its workers.
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 import { licenceFile } from "../src/shared/licence-file.ts";
@@ -25,7 +24,7 @@ export function writeLicences(): Plugin {
     generateBundle(_options, bundle) {
       const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
       const moduleIds = chunks.flatMap((chunk) => chunk.moduleIds);
-      for (const folder of moduleIds.flatMap(listPackagesIn)) packageFolders.add(folder);
+      for (const folder of moduleIds.flatMap(packageOf)) packageFolders.add(folder);
     },
   };
   return {
@@ -41,34 +40,9 @@ export function writeLicences(): Plugin {
   };
 }
 
-/** Returns the folders of the packages whose code a module may contain. */
-function listPackagesIn(moduleId: string): string[] {
-  const path = moduleId.replaceAll("\\", "/");
-  const [folder, name] = /^[^\0]*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path) ?? [];
-  if (folder === undefined) return [];
-  // The browser build of mqtt is itself a bundle, of its dependencies and of polyfills for Node.
-  return name === "mqtt"
-    ? [...listDependencyTree(folder), findPackage("@jspm/core", folder)]
-    : [folder];
-}
-
-/** Returns the folders of a package and its transitive dependencies, except type declarations. */
-function listDependencyTree(root: string): Set<string> {
-  const folders = new Set([root]);
-  for (const folder of folders)
-    for (const name of Object.keys(readManifest(folder).dependencies ?? {}))
-      if (!name.startsWith("@types/")) folders.add(findPackage(name, folder));
-  return folders;
-}
-
-/** Returns a package's folder. Many packages do not export a package.json that Node could resolve. */
-function findPackage(name: string, dependentFolder: string): string {
-  const { resolve } = createRequire(join(dependentFolder, "package.json"));
-  const parents = resolve.paths(`${name}/package.json`) ?? [];
-  const folder = parents.map((parent) => join(parent, name)).find(existsSync);
-  if (folder === undefined) throw new Error(`${name} is not installed. Run "npm install".`);
-  return folder;
-}
+/** Returns the folder of the package that a module belongs to, if any. */
+const packageOf = (moduleId: string): string[] =>
+  /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(moduleId.replaceAll("\\", "/")) ?? [];
 
 function formatSection(folder: string): string {
   const { name } = readManifest(folder);
@@ -78,7 +52,7 @@ function formatSection(folder: string): string {
   return [`Package: ${name}`, ...texts].join("\n\n");
 }
 
-const readManifest = (folder: string): { name: string; dependencies?: object } =>
+const readManifest = (folder: string): { name: string } =>
   JSON.parse(readText(join(folder, "package.json")));
 
 const readText = (path: string): string => readFileSync(path, "utf8").trim();

@@ -53,10 +53,10 @@ export const listChunks = (): Plugin => ({
 });
 
 /**
- * Assigns each of the page's two stages to one chunk. The second also gets all code that lazy chunks
+ * Assigns each of the page's two stages to one chunk. A third gets all code that only lazy chunks
  * share, which would otherwise be split into many small files.
  */
-export function stageOf(id: string, graph: Rolldown.ChunkingContext): "index" | "app" | undefined {
+export function stageOf(id: string, graph: Rolldown.ChunkingContext) {
   const dependents = new Set([id]);
   const lazyRoots: string[] = [];
   for (const dependent of dependents) {
@@ -65,7 +65,8 @@ export function stageOf(id: string, graph: Rolldown.ChunkingContext): "index" | 
     if (module.dynamicImporters.length > 0) lazyRoots.push(dependent);
     for (const importer of module.importers) dependents.add(importer);
   }
-  return lazyRoots.length > 1 || lazyRoots[0]?.endsWith("/app/app.tsx") ? "app" : undefined;
+  if (lazyRoots.some((root) => root.endsWith("/app/app.tsx"))) return "app";
+  return lazyRoots.length > 1 ? "shared" : undefined;
 }
 
 /**

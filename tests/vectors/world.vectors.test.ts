@@ -10,7 +10,7 @@ import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import type { JourneyReason } from "../../src/nara/events/social.ts";
+import type { JourneyReason } from "../../src/nara/events/journey-steps.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import {

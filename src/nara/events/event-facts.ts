@@ -4,9 +4,10 @@
  */
 import { signersOf } from "./checkpoint.ts";
 import { stamps } from "./gestures.ts";
+import { journeyStepOf } from "./journey-steps.ts";
 import type { ObservationPayload } from "./observation.ts";
 import { isServiceKindName } from "./service-event.ts";
-import { isHeartbeat, isUserTease, journeyStepOf, type SocialPayload, waves } from "./social.ts";
+import { isHeartbeat, isUserTease, type SocialPayload, waves } from "./social.ts";
 import type { SyncEvent } from "./sync-event.ts";
 
 /**

@@ -90,27 +90,6 @@ export const isUserTease = ({ type, actor, witness }: SocialPayload): boolean =>
  */
 const isChatter = ({ witness, target }: SocialPayload): boolean => witness === target;
 
-/**
- * The reasons of the events about a postcard's journey. A `credited` event changes the author's
- * clout. An `uncredited` one says the same. Go naras store it too, and it changes no clout.
- */
-export const journeyReasons = {
-  "postcard-hop": { credited: "journey-pass", uncredited: "journey-pass-uncredited" },
-  "postcard-return": { credited: "journey-complete", uncredited: "journey-complete-uncredited" },
-  "postcard-lost": { credited: "journey-timeout", uncredited: "journey-timeout-uncredited" },
-} as const;
-export type JourneyStep = keyof typeof journeyReasons;
-export type JourneyReason = (typeof journeyReasons)[JourneyStep]["credited" | "uncredited"];
-
-const stepsByReason = new Map(
-  (Object.keys(journeyReasons) as JourneyStep[]).flatMap((step) =>
-    Object.values(journeyReasons[step]).map((reason): [string, JourneyStep] => [reason, step]),
-  ),
-);
-
-/** Returns the step of a postcard's journey that a reason stands for, if any. */
-export const journeyStepOf = (reason: string): JourneyStep | undefined => stepsByReason.get(reason);
-
 /** What a resident can do to entertain visitors. A joke has a topic, and is shown as a tease. */
 export type ScriptedGesture = WaveOrStamp | `joke ${string}`;
 

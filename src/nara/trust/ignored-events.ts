@@ -3,7 +3,7 @@
  * must still see: teases from or to this nara, and its own notice that its postcard came home. They
  * are not in the ledger or in zines, and do not affect the clout that this nara gives.
  */
-import { journeyStepOf } from "../events/social.ts";
+import { journeyStepOf } from "../events/journey-steps.ts";
 import { namesIn, oldestFirst, type SyncEvent } from "../events/sync-event.ts";
 
 export interface IgnoredEvents {

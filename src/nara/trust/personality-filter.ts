@@ -3,7 +3,7 @@
  * to 100, called chill, agreeableness and sociability (docs/reference/protocol/events-and-ledger.md
  * §5, social filter and importance rule).
  */
-import { journeyStepOf } from "../events/social.ts";
+import { journeyStepOf } from "../events/journey-steps.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 

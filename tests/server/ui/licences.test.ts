@@ -23,6 +23,8 @@ test("the page and the lab serve our licence and the notice as plain text", () =
 test.each([
   ["the page", "solid-js", page],
   ["the page's worker", "mqtt", page],
+  ["the MQTT client", "mqtt-packet", page],
+  ["the MQTT client", "buffer", page],
   ["the service worker", "workbox-precaching", page],
   ["the lab", "solid-js", lab],
   ["the lab's worker", "fast-check", lab],
@@ -34,16 +36,4 @@ test("a licence appears in full, and only where its package is bundled", () => {
   const licence = read("node_modules/fast-check/LICENSE");
   expect(lab.text).toContain(licence);
   expect(page.text).not.toContain(licence);
-});
-
-test("the page credits every package inside the browser build of mqtt", () => {
-  // The unminified build has the path of each module in a comment.
-  const code = read("node_modules/mqtt/dist/mqtt.js");
-  const comments = code.matchAll(/^ *\/\/ .*node_modules\/((?:@[^/]+\/)?[^/]+)/gm);
-  const names = new Set([...comments].map(([, name = ""]) => name));
-  const listed = packagesIn(page.text);
-  // The notice credits the build tool.
-  expect([...names].filter((name) => !listed.includes(name))).toEqual([
-    "esbuild-plugin-polyfill-node",
-  ]);
 });

@@ -8,7 +8,7 @@
  */
 
 import { msOf } from "../../base/nanoseconds.ts";
-import { type JourneyStep, journeyReasons } from "../../events/social.ts";
+import { type JourneyStep, journeyReasons } from "../../events/journey-steps.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import type { ReaderDeps } from "../../runtime/service.ts";

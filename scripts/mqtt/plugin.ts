@@ -1,0 +1,56 @@
+/**
+ * Builds the browser's MQTT client from the sources of mqtt.js. The package's own browser build is
+ * three times as large: it has transports that we do not use, and polyfills for much of Node.
+ */
+import { fileURLToPath } from "node:url";
+import { normalizePath, type Plugin } from "vite";
+
+const virtual = "\0mqtt/";
+
+/** The source of each module that is replaced, by the name under which it is imported. */
+const replacements: Readonly<Record<string, string>> = {
+  mqtt: `import client from "mqtt/lib/client"; export default { MqttClient: client.default ?? client };`,
+  // The list without its stream.
+  bl: `module.exports = require("bl/BufferList.js");`,
+  debug: "module.exports = () => () => {};",
+  "process-nextick-args": "exports.nextTick = (run, value) => queueMicrotask(() => run(value));",
+  // Unused, because mqtt-plaza.ts asks for native timers, and for MQTT 3.1.1, which has no aliases.
+  "worker-timers": "",
+  "../topic-alias-send": "",
+  // Only for the version in a log message.
+  "../../package.json": "",
+};
+
+/** Node's globals, for the files that use them. */
+const globals = {
+  Buffer: `require("buffer").Buffer`,
+  process: `require("process-nextick-args")`,
+};
+
+const isMqttSource = (id: string): boolean =>
+  /\/node_modules\/(mqtt|mqtt-packet|rfdc)\/.*\.js$/.test(normalizePath(id));
+
+export const slimMqtt = (): Plugin => ({
+  name: "slim-mqtt",
+  apply: "build",
+  enforce: "pre",
+  applyToEnvironment: ({ config }) => config.consumer === "client",
+  resolveId(name, importer = "") {
+    if (name !== "mqtt" && !isMqttSource(importer) && !importer.startsWith(virtual)) return;
+    if (name === "readable-stream") return fileURLToPath(new URL("streams.js", import.meta.url));
+    return Object.hasOwn(replacements, name) ? `${virtual}${name}.js` : undefined;
+  },
+  load: (id) =>
+    id.startsWith(virtual) ? replacements[id.slice(virtual.length, -".js".length)] : undefined,
+  transform(code, id) {
+    if (!isMqttSource(id)) return;
+    const declarations = Object.entries(globals)
+      .filter(([name]) => code.includes(name) && !code.includes(`const { ${name} }`))
+      .map(([name, value]) => `const ${name} = ${value};`);
+    // Let the minifier drop the log messages, and the branches for MQTT 5.
+    const pruned = code
+      .replace(/^\s*(?=(this\.log|client\.log|debug)\()/gm, "$&/*@__PURE__*/")
+      .replace(/[\w.]*\b(protocolVersion|version) === 5\b/g, "false");
+    return { code: `"use strict";${declarations.join("")}${pruned}`, map: null };
+  },
+});
