@@ -23,7 +23,9 @@ export function writeLicences(): Plugin {
     apply: "build",
     generateBundle(_options, bundle) {
       const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
-      const moduleIds = chunks.flatMap((chunk) => chunk.moduleIds);
+      const moduleIds = chunks
+        .flatMap((chunk) => chunk.moduleIds)
+        .flatMap((id): string[] => this.getModuleInfo(id)?.meta.bundledIds ?? [id]);
       for (const folder of moduleIds.flatMap(packageOf)) packageFolders.add(folder);
     },
   };

@@ -3,7 +3,7 @@
  * three times as large: it has transports that we do not use, and polyfills for much of Node.
  */
 import { fileURLToPath } from "node:url";
-import { normalizePath, type Plugin } from "vite";
+import { build, normalizePath, type Plugin, type Rolldown } from "vite";
 
 const virtual = "\0mqtt/";
 
@@ -30,11 +30,35 @@ const globals = {
 const isMqttSource = (id: string): boolean =>
   /\/node_modules\/(mqtt|mqtt-packet|rfdc)\/.*\.js$/.test(normalizePath(id));
 
+/**
+ * Replaces `mqtt` with a module that is bundled separately. Otherwise the helpers for CommonJS would
+ * become a chunk of their own, for which the worker would wait one more round trip.
+ */
 export const slimMqtt = (): Plugin => ({
   name: "slim-mqtt",
   apply: "build",
   enforce: "pre",
-  applyToEnvironment: ({ config }) => config.consumer === "client",
+  resolveId: (name) => (name === "mqtt" ? "\0mqtt" : undefined),
+  async load(id) {
+    if (id !== "\0mqtt") return;
+    const { output } = (await build({
+      configFile: false,
+      logLevel: "error",
+      plugins: [adaptSources],
+      build: {
+        write: false,
+        minify: false,
+        rolldownOptions: { input: "mqtt", preserveEntrySignatures: "strict" },
+      },
+    })) as Rolldown.RolldownOutput;
+    // licences-plugin.ts credits the modules within.
+    return { code: output[0].code, meta: { bundledIds: output[0].moduleIds } };
+  },
+});
+
+const adaptSources: Plugin = {
+  name: "adapt-mqtt-sources",
+  enforce: "pre",
   resolveId(name, importer = "") {
     if (name !== "mqtt" && !isMqttSource(importer) && !importer.startsWith(virtual)) return;
     if (name === "readable-stream") return fileURLToPath(new URL("streams.js", import.meta.url));
@@ -53,4 +77,4 @@ export const slimMqtt = (): Plugin => ({
       .replace(/[\w.]*\b(protocolVersion|version) === 5\b/g, "false");
     return { code: `"use strict";${declarations.join("")}${pruned}`, map: null };
   },
-});
+};

@@ -77,6 +77,8 @@ function* iterateCharacters(text: string): Generator<string> {
 
 /** Truncates the text to the limit, at a grapheme boundary. */
 export function cutText(text: string, limit: TextLimit): string {
+  // The first segmenter takes a slow phone a fifth of a second to create, so avoid it if possible.
+  if (text.length <= limit.characters && utf8Length(text) <= limit.bytes) return text;
   // Segment only the prefix that could fit, plus one code point to tell whether its last grapheme
   // is complete.
   const prefix = text.slice(0, limit.bytes + 2);

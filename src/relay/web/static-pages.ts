@@ -189,8 +189,11 @@ const labHeaders: MiddlewareHandler = async (context, next) => {
 
 function pageHeaders({ scriptHash }: BuiltPage): MiddlewareHandler {
   const headers = Object.entries(appHeaders(scriptHash));
+  // Browsers ignore the others on a module or a style sheet, where they would only add 600 bytes.
+  const ofAssets = headers.filter(([name]) => /resource-policy|referrer|type-options/.test(name));
   return async (context, next) => {
     await next();
-    for (const [name, value] of headers) context.res.headers.set(name, value);
+    const isAsset = context.res.ok && /^\/assets\/[^/]+\.(js|css)$/.test(rawPathOf(context));
+    for (const [name, value] of isAsset ? ofAssets : headers) context.res.headers.set(name, value);
   };
 }

@@ -74,6 +74,8 @@ export const Home = () => {
               <AuraCard />
               <CloutCard />
             </div>
+          </Deferred>
+          <Deferred>
             <div class="notices">
               <ConnectionNotice />
               <SignInNotice />
