@@ -202,7 +202,7 @@ export default defineConfig({
     plugins: () => [slimMqtt(), listChunks()],
     // The worker's file name has no hash, so that pages of different builds connect to the same
     // SharedWorker and can detect the mismatch.
-    rolldownOptions: { treeshake, output: { entryFileNames: "[name].js" } },
+    rolldownOptions: { treeshake, output: { entryFileNames: "[name].js", comments: false } },
   },
   server: {
     // Serve only sources, because the checkout may contain a data folder with the residents' souls.

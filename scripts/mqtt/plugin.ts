@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { build, normalizePath, type Plugin, type Rolldown } from "vite";
 
 const virtual = "\0mqtt/";
+const bundleId = `${virtual}mqtt`;
 
 /** The source of each module that is replaced, by the name under which it is imported. */
 const replacements: Readonly<Record<string, string>> = {
@@ -38,9 +39,9 @@ export const slimMqtt = (): Plugin => ({
   name: "slim-mqtt",
   apply: "build",
   enforce: "pre",
-  resolveId: (name) => (name === "mqtt" ? "\0mqtt" : undefined),
+  resolveId: (name) => (name === "mqtt" ? bundleId : undefined),
   async load(id) {
-    if (id !== "\0mqtt") return;
+    if (id !== bundleId) return;
     const { output } = (await build({
       configFile: false,
       logLevel: "error",

@@ -16,7 +16,7 @@ import { roundedAgeMs } from "../../../locales/formats.ts";
 import { plain } from "../../../locales/phrase.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
 import { createCut } from "../../base/cut.ts";
-import { Rows } from "../../components/boundary.tsx";
+import { Deferred, Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
@@ -87,6 +87,7 @@ export const Diary = () => {
   });
   return (
     <section class="diary" aria-label={texts.title}>
+<Deferred>
       <For each={[...sections().keys()]}>
         {(section) => (
           <>
@@ -108,6 +109,7 @@ export const Diary = () => {
           </>
         )}
       </For>
+</Deferred>
     </section>
   );
 };
