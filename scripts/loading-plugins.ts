@@ -53,7 +53,7 @@ export const listChunks = (): Plugin => ({
 });
 
 /**
- * Assigns each of the page's two stages to one chunk. A third gets all code that only lazy chunks
+ * Assigns each of the page's two stages to one chunk. A third gets all code that only lazy views
  * share, which would otherwise be split into many small files.
  */
 export function stageOf(id: string, graph: Rolldown.ChunkingContext) {
@@ -66,7 +66,7 @@ export function stageOf(id: string, graph: Rolldown.ChunkingContext) {
     for (const importer of module.importers) dependents.add(importer);
   }
   if (lazyRoots.some((root) => root.endsWith("/app/app.tsx"))) return "app";
-  return lazyRoots.length > 1 ? "shared" : undefined;
+  return lazyRoots.filter((root) => root.includes("/src/ui/")).length > 1 ? "shared" : undefined;
 }
 
 /**

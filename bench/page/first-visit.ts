@@ -11,7 +11,7 @@ import { openLink, slowSpeed } from "./slow-link.ts";
 import { endWorkers, markStages, timeOfStage } from "./stages.ts";
 
 const kilobytesPerS = slowSpeed.bitsPerS / 8 / 1024;
-const maxKilobytes = 357;
+const maxKilobytes = 330;
 
 /** Times from the start of the navigation. */
 interface PageTimes {

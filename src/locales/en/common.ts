@@ -5,7 +5,7 @@ import type { Personality } from "../../app/view/view.ts";
 import type { ViewName } from "../../shared/addresses.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
-import { listOf, type Phrase, phrase, type ShownText } from "../phrase.ts";
+import { joined, type Phrase, phrase, type ShownText } from "../phrase.ts";
 import { buzz } from "./moods.ts";
 
 const smallNumbers = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
@@ -47,10 +47,10 @@ export const common = {
   },
   /** Formats a list of names: "alice", "alice and bob", "alice, bob and 3 more". */
   listNames: (names: readonly ShownName[]): Phrase =>
-    listOf(
-      "en-GB",
-      names.length <= 2 ? names : [...names.slice(0, 2), phrase`${names.length - 2} more`],
-    ),
+    // Not `listOf`: Home needs this at once, and the first use of `Intl` blocks a slow phone.
+    names.length <= 2
+      ? joined(names, " and ")
+      : phrase`${joined(names.slice(0, 2), ", ")} and ${names.length - 2} more`,
   /** Describes a personality with one word for each of its three traits. */
   character: ({ agreeableness, sociability, chill }: Personality): readonly string[] => [
     fifthOf(agreeableness, ["contrary", "stubborn", "fair-minded", "easy-going", "sweet-tempered"]),

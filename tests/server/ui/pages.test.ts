@@ -64,6 +64,17 @@ test("the page may run only its own scripts, may connect to any broker, and may 
   );
 });
 
+test("a module comes without the policies of a document, which a worker's script needs", async () => {
+  const { headers } = await fetchPath(server, script);
+  expect(headers["content-security-policy"]).toBeUndefined();
+  expect(headers).toMatchObject({
+    "x-content-type-options": "nosniff",
+    "cross-origin-resource-policy": "same-origin",
+  });
+  for (const path of ["/nara-worker.js", "/service-worker.js", "/assets/missing.js"])
+    expect(await policyAt(path)).toEqual(await policyAt("/"));
+});
+
 test.each([
   [script, "text/javascript", "immutable"],
   [labScript, "text/javascript", "immutable"],

@@ -1,5 +1,5 @@
 /** What the built pages and their workers can download (docs/explanation/embedding.md). */
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { expect, test } from "vitest";
 import * as texts from "../../../src/locales/en/index.ts";
 
@@ -43,10 +43,31 @@ test.each([
   });
 });
 
+const html = readFileSync("dist/page/index.html", "utf8");
+const firstStages = ["nara-worker.js", ...(html.match(/assets\/[\w.-]+\.(?:js|css)/g) ?? [])];
+const compressedKilobytes = (files: readonly string[]): number =>
+  [...new Set(files)].reduce((sum, file) => sum + statSync(`dist/page/${file}.br`).size, 0) / 1024;
+
 test("the first stage, which shows the nara, is a small part of the app", () => {
-  const html = readFileSync("dist/page/index.html", "utf8");
-  const files = ["nara-worker.js", ...(html.match(/assets\/[\w.-]+\.(?:js|css)/g) ?? [])];
-  const bytes = files.reduce((sum, file) => sum + statSync(`dist/page/${file}.br`).size, 0);
-  expect(files.length).toBeGreaterThan(2);
-  expect(bytes).toBeLessThan(80 * 1024);
+  expect(firstStages.length).toBeGreaterThan(2);
+  expect(compressedKilobytes(firstStages)).toBeLessThan(80);
+});
+
+/** The files of the second stages, which a first visit needs until it connects. */
+const secondStages = readdirSync("dist/page/assets")
+  .filter((name) => /^(app|browser-runtime|mqtt)-.*\.(js|css)$/.test(name))
+  .map((name) => `assets/${name}`);
+
+test("both stages of the page and the worker, with the MQTT client, stay small", () => {
+  expect(compressedKilobytes([...firstStages, ...secondStages])).toBeLessThan(340);
+});
+
+test("the stages import no other file, which would take one more round trip", () => {
+  const files = [...firstStages, ...secondStages];
+  const imported = files.flatMap(
+    (file) =>
+      readFileSync(`dist/page/${file}`, "utf8").match(/(?<=from"\.[./]*\/)[\w.-]+\.js/g) ?? [],
+  );
+  expect(imported.length).toBeGreaterThan(0);
+  expect(imported.filter((name) => !files.some((file) => file.endsWith(name)))).toEqual([]);
 });

@@ -4,8 +4,8 @@
  */
 
 import encodeQR from "qr";
-import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
+import { watchDownload } from "../../../shared/retry-download.ts";
 import { maxMessageLength } from "../../../shared/secret-search.ts";
 import { TextField } from "../../components/controls.tsx";
 import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
@@ -187,6 +187,7 @@ const CodeScanner = (props: CodeScannerProps) => {
   });
 
   const scan = async (): Promise<void> => {
+    const { BarcodeDetector } = await watchDownload(import("qr/decode.js"));
     const detector = new BarcodeDetector();
     while (isOpen) {
       const [found] = await detector.detect(video).catch(() => []);

@@ -87,29 +87,29 @@ export const Diary = () => {
   });
   return (
     <section class="diary" aria-label={texts.title}>
-<Deferred>
-      <For each={[...sections().keys()]}>
-        {(section) => (
-          <>
-            <h2 class="diary-day">{titleOf(section)}</h2>
-            <Show when={rowsIn(section).length > 0}>
-              <Stories
-                stories={rowsIn(section)}
-                label={titleOf(section)}
-                hasDate={isEarlierDay(section)}
-              />
-            </Show>
-            <Show when={foldedIn(section).length > 0}>
-              <FoldedStories
-                stories={foldedIn(section)}
-                hasDate={isEarlierDay(section)}
-                startsOpen={wereProgramsShown() && section === today()}
-              />
-            </Show>
-          </>
-        )}
-      </For>
-</Deferred>
+      <Deferred>
+        <For each={[...sections().keys()]}>
+          {(section) => (
+            <>
+              <h2 class="diary-day">{titleOf(section)}</h2>
+              <Show when={rowsIn(section).length > 0}>
+                <Stories
+                  stories={rowsIn(section)}
+                  label={titleOf(section)}
+                  hasDate={isEarlierDay(section)}
+                />
+              </Show>
+              <Show when={foldedIn(section).length > 0}>
+                <FoldedStories
+                  stories={foldedIn(section)}
+                  hasDate={isEarlierDay(section)}
+                  startsOpen={wereProgramsShown() && section === today()}
+                />
+              </Show>
+            </>
+          )}
+        </For>
+      </Deferred>
     </section>
   );
 };
