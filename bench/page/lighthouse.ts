@@ -14,6 +14,7 @@ import { median, printMeasurement } from "../support/report.ts";
 
 const program = "lighthouse@12.2.3";
 const minScore = 95;
+const minSlowScore = 90;
 const runs = 5;
 
 /** The fields of Lighthouse's report that are used here. Scores are from 0 to 1. */
@@ -59,6 +60,13 @@ export async function reportLighthouse(isSmall: boolean, checkout?: string): Pro
       for (const [index, folder] of folders.entries()) {
         const reports = rounds.flatMap((round) => round[index] ?? []);
         if (folder === "." && flags.length === 0) printMedianRun(reports);
+        else if (folder === ".")
+          printMeasurement({
+            name: "Performance",
+            value: median(reports.map(performanceOf)),
+            unit: "points",
+            budget: { min: minSlowScore },
+          });
         printBlockingTime(folder, reports);
       }
     }
