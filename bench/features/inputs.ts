@@ -5,8 +5,14 @@ import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
 import { waitUntil } from "../support/wait-until.ts";
 import { type WeekOldVillage, writeWeekOldVillage } from "../support/week-old-village.ts";
 
-export const usualSize = { regulars: 25, users: 10_000 };
-export const smokeSize: Size = { regulars: 2, users: 10 };
+export const usualSize = {
+  regulars: 25,
+  users: 10_000,
+  friends: 20,
+  letters: 1000,
+  albumItems: 300,
+};
+export const smokeSize: Size = { regulars: 2, users: 10, friends: 2, letters: 4, albumItems: 4 };
 
 export type Size = Readonly<typeof usualSize>;
 

@@ -1,18 +1,23 @@
 /** The rows of the page, for a regular who has returned to a week-old village on a slow phone. */
+import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
+import { devicePrefixOf } from "../../src/app/user-data/user-data.ts";
 import { addressOf, isPage, type ViewName } from "../../src/shared/addresses.ts";
 import { historyIsSettled, visitAfterBirth } from "../../tests/e2e/support/nara-page.ts";
 import { storeSoul } from "../../tests/e2e/support/souls.ts";
+import { type GeneratedUserData, generateUserData } from "../../tests/support/large-user-data.ts";
+import { endWorkers, markStages, timeOfStage } from "../page/stages.ts";
 import { withChromium } from "../support/chromium.ts";
 import { withVillage } from "./inputs.ts";
-import type { Interface, Row } from "./table.ts";
+import { type Interface, type Row, timeOf } from "./table.ts";
 
 const cpuSlowdown = 4;
 
 interface Session {
   readonly page: Page;
-  /** The nara whose conversation is opened. */
+  /** The friend with the longest conversation. */
   readonly friend: string;
+  readonly url: string;
 }
 
 interface Opening {
@@ -35,14 +40,78 @@ async function timeOpening({ address, isSheet, selector }: Opening): Promise<num
   return performance.now() - startMs;
 }
 
-/** Opens a view from Home, and returns to Home. */
-async function openFromHome({ page, friend }: Session, view: ViewName, selector: string) {
-  const opening = { address: addressOf(view, friend), isSheet: !isPage(view), selector };
-  const timeMs = await page.evaluate(timeOpening, opening);
+const open = ({ page, friend }: Session, view: ViewName, selector: string): Promise<number> =>
+  page.evaluate(timeOpening, {
+    address: addressOf(view, friend),
+    isSheet: !isPage(view),
+    selector,
+  });
+
+/**
+ * Opens a view from Home, and returns to Home.
+ * @param use returns a time that counts in place of the opening
+ */
+async function openFromHome(
+  session: Session,
+  view: ViewName,
+  selector: string,
+  use?: (page: Page) => Promise<number>,
+) {
+  const { page } = session;
+  const openingMs = await open(session, view, selector);
+  const timeMs = (await use?.(page)) ?? openingMs;
   await page.goBack();
   await page.locator(selector).first().waitFor({ state: "detached" });
   await historyIsSettled(page);
   return timeMs;
+}
+
+async function sendLetter(page: Page): Promise<number> {
+  const text = randomUUID();
+  await page.locator(".conversation textarea").fill(text);
+  return page.evaluate(async (sent) => {
+    const startMs = performance.now();
+    document.querySelector<HTMLFormElement>(".conversation form")?.requestSubmit();
+    while (!document.querySelector(".conversation [role=log]")?.textContent?.includes(sent))
+      await new Promise(requestAnimationFrame);
+    await new Promise((resolve) => setTimeout(resolve));
+    return performance.now() - startMs;
+  }, text);
+}
+
+const saveBackup = (page: Page): Promise<number> =>
+  timeOf(() =>
+    Promise.all([
+      page.waitForEvent("download"),
+      page.locator(".settings .buttons > .primary").dispatchEvent("click"),
+    ]),
+  );
+
+/** Returns the time until Home shows its diary, with a worker that has to load the user data. */
+async function startPage({ page, url }: Session): Promise<number> {
+  const browser = page.context().browser();
+  await page.goto(`${url}/healthz`);
+  if (browser) await endWorkers(browser, page);
+  await page.addInitScript(markStages, { diary: ".diary li" });
+  await page.goto(url, { waitUntil: "commit" });
+  return 1000 * (await timeOfStage(page, "diary"));
+}
+
+function storeUserData(page: Page, { owner, records }: GeneratedUserData): Promise<void> {
+  const keyOf = (key: string) => `${devicePrefixOf(owner)}record ${key}`;
+  const entries = records.map((record) => [keyOf(record.key), JSON.stringify(record)]);
+  return page.evaluate(
+    (json) =>
+      new Promise<void>((resolve) => {
+        const opening = indexedDB.open("nara");
+        opening.onsuccess = () => {
+          const storing = opening.result.transaction("keep", "readwrite");
+          for (const [key, value] of JSON.parse(json)) storing.objectStore("keep").put(value, key);
+          storing.oncomplete = () => resolve(opening.result.close());
+        };
+      }),
+    JSON.stringify(entries),
+  );
 }
 
 /** A screen shows a screenful, however much there is. */
@@ -56,13 +125,15 @@ const screen = (feature: string, view: ViewName, selector: string): Row<Session>
 
 export const page: Interface<Session> = {
   withSession: (checkout, input, work) =>
-    withVillage(checkout, input, [], ({ server, regular, residents }) =>
+    withVillage(checkout, input, [], ({ server, regular }) =>
       withChromium(async (browser) => {
         const profile = await browser.newContext({ viewport: { width: 390, height: 844 } });
         const tab = await profile.newPage();
         tab.setDefaultTimeout(120_000);
-        const session = { page: tab, friend: residents[0]?.name ?? "" };
+        const userData = generateUserData(regular, input.size);
+        const session = { page: tab, url: server.url, friend: userData.friends[0]?.name ?? "" };
         await storeSoul(tab, server.url, { soul: regular.soulText, name: regular.name });
+        await storeUserData(tab, userData);
         await visitAfterBirth(tab, server.url);
         // The ladder waits for the village's history. After a reload, no screen has been open yet.
         await openFromHome(session, "clout", ".clout .ladder");
@@ -75,12 +146,39 @@ export const page: Interface<Session> = {
     ),
   rows: [
     screen("Settings", "settings", ".settings .group"),
-    screen("Network", "network", ".dashboard"),
+    screen("Network", "network", ".log-list li"),
     screen("Neighbours", "neighbours", ".neighbour-cards > li"),
-    screen("Post", "post", ".view.postcards section"),
+    screen("Post", "post", ".pen-friends > li"),
     screen("Me", "me", ".view.me .places"),
-    screen("a conversation", "letters", ".conversation"),
-    screen("the album", "album", ".album :is(.slots, .story-line)"),
+    screen("a conversation", "letters", ".letter-paper"),
+    screen("the album", "album", ".album .postcard-thumbnail"),
     screen("the clout sheet", "clout", ".clout .ladder"),
+    {
+      feature: "returning to Home",
+      maxRatio: 4,
+      growth: "none",
+      measure: (session) =>
+        open(session, "me", ".view.me").then(() => open(session, "home", ".diary li")),
+    },
+    {
+      feature: "sending a letter",
+      maxRatio: 4,
+      growth: "none",
+      measure: (session) => openFromHome(session, "letters", ".letter-paper", sendLetter),
+    },
+    {
+      feature: "saving a backup",
+      maxRatio: 10,
+      growth: "linear",
+      isOnce: true,
+      measure: (session) => openFromHome(session, "settings", ".settings .group", saveBackup),
+    },
+    {
+      feature: "starting the page",
+      maxRatio: 30,
+      growth: "linear",
+      isOnce: true,
+      measure: startPage,
+    },
   ],
 };

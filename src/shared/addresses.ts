@@ -56,13 +56,16 @@ export interface View {
 export const addressOf = (name: ViewName, subject = ""): string =>
   addresses[name].replace(":subject", () => encodeURIComponent(subject));
 
+const patterns = (Object.keys(addresses) as ViewName[]).map(
+  (name) => [name, new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`)] as const,
+);
+
 /** Returns the view whose route matches the path, or undefined if there is none. */
 export const viewAt = (path: string): View | undefined => {
   // Some messengers percent-encode the `#` of a link. Accept such a path. The page restores the `#`
   // when it loads.
   const [route = ""] = withDecodedHash(path).split("#");
-  for (const name of Object.keys(addresses) as ViewName[]) {
-    const pattern = new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`);
+  for (const [name, pattern] of patterns) {
     const match = pattern.exec(route);
     if (match !== null) return { name, subject: match[1] && decodeSubject(match[1]) };
   }

@@ -212,15 +212,23 @@ const allMasked = (items: readonly Data[], { masked }: Field): Data[] => items.m
 
 interface AlbumItem {
   readonly kind: string;
-  readonly authorKey?: string;
+  readonly authorKey?: string | undefined;
   readonly marks: readonly { readonly nara: string }[];
 }
 
-/** Returns the two naras of a game or a reply. An `authorKey` is that of the first. */
-const partnersIn = ({ kind, marks, authorKey }: AlbumItem): NaraReference[] =>
-  kind === "game" || kind === "stamp"
-    ? marks.map(({ nara }, index) => ({ name: nara, key: index === 0 ? authorKey : undefined }))
-    : [];
+/**
+ * The album is the user's collection. Only a block takes out a game or a reply, while it lasts. An
+ * `authorKey` is that of the first mark.
+ */
+export const isInAlbum = (
+  { kind, marks, authorKey }: AlbumItem,
+  standingOf: Field["standingOf"],
+): boolean =>
+  (kind !== "game" && kind !== "stamp") ||
+  marks.every(
+    ({ nara }, index) =>
+      standingOf({ name: nara, key: index === 0 ? authorKey : undefined }) !== "blocked",
+  );
 
 /** The records and lists to which the second invariant of the gate does not apply as it stands. */
 export const containerRules: Readonly<
@@ -236,11 +244,8 @@ export const containerRules: Readonly<
   marks: (marks: readonly Data[], { record, masked }) =>
     marks.map((mark) => (mark.nara === (record.nara as Data).name ? mark : masked(mark))),
 
-  // The album is the user's collection. Only a block takes out a game or a reply, while it lasts.
   listAlbumItems: (items: readonly (Data & AlbumItem)[], { masked, standingOf }) =>
-    items
-      .filter((item) => !partnersIn(item).some((nara) => standingOf(nara) === "blocked"))
-      .map(masked),
+    items.filter((item) => isInAlbum(item, standingOf)).map(masked),
   // A checkpoint counts its voters.
   votes: allMasked,
   voters: allMasked,

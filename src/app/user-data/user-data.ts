@@ -141,7 +141,8 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
   const recordPrefix = `${devicePrefixOf(publicKey)}record `;
   const localPrefix = `${devicePrefixOf(publicKey)}local `;
   const records = new Map<string, DataRecord>();
-  const idsByCollection = new Map<string, Set<string>>();
+  /** The same records, by collection and id. */
+  const byCollection = new Map<string, Map<string, DataRecord>>();
   const parsedValues = new WeakMap<DataRecord, unknown>();
   const collections = new Map<string, Collection<unknown>>();
   const unreadable = trackUnreadableEntries(devicePrefixOf(publicKey));
@@ -174,14 +175,14 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
   const register = (collection: Collection<unknown>): void => {
     if (collections.has(collection.name)) return;
     collections.set(collection.name, collection);
-    for (const id of ids(collection)) check(records.get(recordKey(collection, id)));
+    for (const record of byCollection.get(collection.name)?.values() ?? []) check(record);
   };
 
   const publish = (changed: readonly DataRecord[]): void => {
     for (const record of changed) {
       const [name, id] = splitKey(record.key);
       records.set(record.key, record);
-      idsByCollection.set(name, (idsByCollection.get(name) ?? new Set()).add(id));
+      byCollection.set(name, (byCollection.get(name) ?? new Map()).set(id, record));
       check(record);
     }
     if (changed.length > 0) changes.notify(changed);
@@ -301,12 +302,12 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
 
   const get = <Value>(collection: Collection<Value>, id: string): Value | undefined => {
     register(collection);
-    const record = records.get(recordKey(collection, id));
+    const record = byCollection.get(collection.name)?.get(id);
     return record && parse(collection, record);
   };
   const ids: UserData["ids"] = (collection) => {
     register(collection);
-    return [...(idsByCollection.get(collection.name) ?? [])];
+    return [...(byCollection.get(collection.name)?.keys() ?? [])];
   };
 
   return {

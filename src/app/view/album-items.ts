@@ -10,7 +10,7 @@
 import type { ActivityOf } from "../activity/activity.ts";
 import { firstCharacter } from "../activity/journeys.ts";
 import { compareHands, type GameResult, handIcons, hands } from "../base/hands.ts";
-import type { AlbumItem } from "../services/user-data/album.ts";
+import type { AlbumItem, AlbumQuery } from "../services/user-data/album.ts";
 import type {
   Aura,
   CarriedPostcard,
@@ -20,7 +20,7 @@ import type {
 } from "./view.ts";
 import type { NaraView } from "./view-parts.ts";
 
-export type { AlbumItem };
+export type { AlbumItem, AlbumQuery };
 
 type Mark = AlbumItem["marks"][number];
 

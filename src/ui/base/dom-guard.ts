@@ -48,6 +48,7 @@ export function template(...source: Parameters<typeof solid.template>): () => El
 export function insert(parent: Element, content: unknown, marker?: Node | null): void {
   let written: unknown;
   let current: JSX.Element;
+  let isNew = true;
   const write = (value: unknown): void => {
     const items = Array.isArray(value) ? value.flat(Infinity) : [];
     if (typeof value === "function") {
@@ -57,14 +58,16 @@ export function insert(parent: Element, content: unknown, marker?: Node | null):
         write(items.map((item) => (typeof item === "function" ? item() : item))),
       );
     } else if (value !== written || current === undefined || Array.isArray(value)) {
-      if (!parent.isConnected) reattach(parent);
-      restore(parent);
+      // Until the first write, the element is a new clone that nobody else has seen.
+      if (!isNew && !parent.isConnected) reattach(parent);
+      if (!isNew) restore(parent);
       current = solid.insert(parent, value, marker, current);
       written = value;
       remember(parent);
     }
   };
   write(content);
+  isNew = false;
 }
 
 /**

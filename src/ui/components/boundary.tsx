@@ -18,6 +18,7 @@ import { Dynamic } from "solid-js/web";
 import type { Language } from "../../locales/languages.ts";
 import { tryDownload } from "../../shared/retry-download.ts";
 import { saveAndReload } from "../../worker/page/app-updates.ts";
+import { createPacedList } from "../base/paced.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
 
@@ -43,15 +44,23 @@ export const Boundary = (props: BoundaryProps) => (
 
 interface RowsProps<Item> {
   readonly each: readonly Item[] | undefined;
+  /** Builds a list that starts long from the top, a screenful for each frame. */
+  readonly isPaced?: boolean;
   readonly children: (item: Item, at: Accessor<number>) => JSX.Element;
 }
 
+const rowsPerFrame = 16;
+
 /** Renders list items like Solid's `For`, with an error boundary around each item. */
-export const Rows = <Item,>(props: RowsProps<Item>) => (
-  <For each={props.each}>
-    {(item, at) => <Boundary wrapper={Row}>{untrack(() => props.children(item, at))}</Boundary>}
-  </For>
-);
+export const Rows = <Item,>(props: RowsProps<Item>) => {
+  const all = () => props.each ?? [];
+  const items = props.isPaced ? createPacedList(all, rowsPerFrame) : all;
+  return (
+    <For each={items()}>
+      {(item, at) => <Boundary wrapper={Row}>{untrack(() => props.children(item, at))}</Boundary>}
+    </For>
+  );
+};
 
 const Block: ParentComponent = (props) => <div class="broken">{props.children}</div>;
 const Row: ParentComponent = (props) => <li class="broken">{props.children}</li>;

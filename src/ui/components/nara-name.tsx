@@ -8,7 +8,7 @@ import type { NaraCard } from "../../app/view/view.ts";
 import { describeEvent } from "../../locales/event-wording.ts";
 import { plain, type ShownText } from "../../locales/phrase.ts";
 import type { EventFacts } from "../../nara/events/event-facts.ts";
-import { hasNamesake, useFriendName } from "../contacts/friend-names.ts";
+import { useFriendName } from "../contacts/friend-names.ts";
 import { useDisplay } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
 
@@ -66,11 +66,11 @@ export const Prose = (props: { readonly text: ShownText; readonly boldNames?: bo
 export const FriendOrNaraName = (
   props: Parameters<typeof NaraName>[0] & { readonly friend: NaraCard | undefined },
 ) => {
-  const { view } = usePage().client;
+  const { keys } = usePage();
   const friendName = useFriendName();
   return (
     <Show
-      when={props.friend && hasNamesake(view, props.friend) && props.friend}
+      when={props.friend && keys().hasNamesake(props.friend) && props.friend}
       fallback={<NaraName {...props} />}
     >
       {(friend) => (

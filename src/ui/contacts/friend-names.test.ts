@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { withFriends } from "../../app/view/absent-neighbour.ts";
+import { indexKeys } from "../naras/people.ts";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
-import { findBlocked, findFriend, hasNamesake, resolveSubject, subjectOf } from "./friend-names.ts";
+import { findBlocked, findFriend, resolveSubject, subjectOf } from "./friend-names.ts";
 
 const present = { ...sampleNeighbour(0, 0), name: "alice", nickname: "Al", publicKey: "new+/=" };
 const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
@@ -41,7 +42,6 @@ test("a sheet that was opened by name follows the friend's key through a change 
 
 test("a deleted friend is told apart from the next holder of its name", () => {
   const deleted = { ...all[1]!, standing: "deleted" as const };
-  const alone = { ...friends, all: [deleted] };
-  expect(hasNamesake({ friends: alone, neighbours: [] }, deleted)).toBe(false);
-  expect(hasNamesake({ friends: alone, neighbours: [present] }, deleted)).toBe(true);
+  expect(indexKeys([deleted], []).hasNamesake(deleted)).toBe(false);
+  expect(indexKeys([deleted], [present]).hasNamesake(deleted)).toBe(true);
 });

@@ -33,8 +33,7 @@ export const findFriend = (view: FriendsAndNeighbours, subject: string): FriendV
  */
 export type Relation = "deleted" | "friend" | "stranger";
 
-export function relationTo(view: Pick<NaraView, "friends">, key: string | undefined): Relation {
-  const friend = view.friends.all.find((candidate) => candidate.key === key);
+export function relationTo(friend: FriendView | undefined): Relation {
   if (friend === undefined) return "stranger";
   return friend.standing === "deleted" ? "deleted" : "friend";
 }
@@ -76,11 +75,12 @@ export function resolveSubject(
 
 /** Tracks the nara that a sheet is about (see {@link resolveSubject}). */
 export function useSubject(subject: Accessor<string>) {
-  const { view } = usePage().client;
+  const { client, keys } = usePage();
+  const { view } = client;
   const resolved = createMemo<ResolvedSubject>((before) => resolveSubject(view, subject(), before));
   return {
     name: createMemo(() => resolved().name),
-    friend: () => view.friends.all.find(({ key }) => key === resolved().key),
+    friend: () => keys().friendWith(resolved().key),
     blocked: () => findBlocked(view, resolved().key),
   };
 }
@@ -90,18 +90,13 @@ export function useSubject(subject: Accessor<string>) {
  * distinguished by a prefix of their keys.
  */
 export function useFriendName(): (friend: NaraCard) => ShownName {
-  const { client, names } = usePage();
+  const { keys, names } = usePage();
   return (friend) => {
-    if (!hasNamesake(client.view, friend)) return names.shownName(friend.name);
+    if (!keys().hasNamesake(friend)) return names.shownName(friend.name);
     const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}` as ShownName;
     return friend.nickname ? qualified(names.bareName(friend), tagged) : tagged;
   };
 }
-
-/** Returns whether another friend, or a neighbour that has succeeded a deleted one, has the name. */
-export const hasNamesake = (view: FriendsAndNeighbours, { key, name }: NaraCard): boolean =>
-  view.friends.all.some((friend) => friend.name === name && friend.key !== key) ||
-  view.neighbours.some((nara) => nara.name === name && (nara.publicKey || key) !== key);
 
 /** Finds a nara by key, or else by name, unless that has passed to a neighbour with another key. */
 function findBySubject<Nara extends Pick<NaraCard, "key" | "name">>(
@@ -111,6 +106,7 @@ function findBySubject<Nara extends Pick<NaraCard, "key" | "name">>(
 ): Nara | undefined {
   const holdsName = ({ key, name }: Nara): boolean =>
     name === subject && (neighbours.find((nara) => nara.name === name)?.publicKey || key) === key;
-  const byKey = naras.find((nara) => subject === nara.key || subject === subjectOf(nara));
+  const decoded = `${subject?.replaceAll("-", "+").replaceAll("_", "/")}=`;
+  const byKey = naras.find(({ key }) => key === subject || key === decoded);
   return byKey ?? naras.find(holdsName);
 }

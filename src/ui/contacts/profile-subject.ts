@@ -21,7 +21,7 @@ export type ProfileSubject = ReturnType<typeof createProfileSubject>;
  * @param subject the route parameter: a name, a friend's key, or arbitrary text
  */
 export function createProfileSubject(subject: () => string) {
-  const { appearanceOf, client, introduceResident, names } = usePage();
+  const { appearanceOf, client, introduceResident, keys, names } = usePage();
   const { view } = client;
   const { name, friend } = useSubject(subject);
   const isMe = (): boolean => subject() === view.me.name;
@@ -82,7 +82,7 @@ export function createProfileSubject(subject: () => string) {
     const publicKey = neighbour()?.publicKey || requests()[0]?.from.key || found()?.publicKey;
     return publicKey && !isMe() ? { name: neighbour()?.name ?? name(), publicKey } : undefined;
   };
-  const relation = () => relationTo(view, withKey()?.publicKey);
+  const relation = () => relationTo(keys().friendWith(withKey()?.publicKey));
   const isPerson = (): boolean =>
     names.isPerson(name()) || found()?.flair.includes(browserBadge) === true;
 

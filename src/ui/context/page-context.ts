@@ -33,12 +33,14 @@ import { type ProxyProblem, trackProxyProblem } from "../connection/proxy-proble
 import { createCreatures, createLandscapeMotion } from "../naras/creatures.ts";
 import { type LastAppearance, readLastAppearance } from "../naras/last-appearance.ts";
 import { createNames, type KnownNara, listKnownNaras } from "../naras/names.ts";
+import { indexKeys, type KeyIndex } from "../naras/people.ts";
 import { createRecentLines, loadResidentLines, type RecentLines } from "../naras/spoken-lines.ts";
 import type { DisplayContext } from "./display-context.ts";
 
 /** What {@link usePage} gives a component. */
 export interface PageContext extends DisplayContext {
   readonly client: NaraClient;
+  readonly keys: Accessor<KeyIndex>;
   /** Translates the text of a resident's postcard in the album. Reactive. */
   translateNews(message: string): string;
   /**
@@ -194,6 +196,11 @@ export const createPageContext = (
   );
   return {
     client,
+    keys: createMemo(() =>
+      isRunning()
+        ? indexKeys(client.view.friends?.all ?? [], client.view.neighbours)
+        : indexKeys([], []),
+    ),
     names,
     catalogue: { ...catalogue, jokes },
     translateNews,

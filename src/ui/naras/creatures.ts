@@ -10,6 +10,10 @@
  * - A body breathes only in response to pointer events.
  *
  * With `prefers-reduced-motion`, only the moods change.
+ *
+ * A creature has dozens of elements, which the browser restyles whenever a sheet opens or closes.
+ * A page with many therefore draws only those near the screen. The browser reports that a frame
+ * late, so the first few that are added together are drawn until it does.
  */
 import { clamp } from "../../nara/base/clamp.ts";
 import { bodyBox, type CreatureAppearance, drawCreature } from "../../shared/creature/drawing.ts";
@@ -55,6 +59,7 @@ interface LivingCreature {
   setEyesShut(areShut: boolean): void;
   glance(): void;
   watch(pointer: Spot, box: DOMRect): void;
+  setDrawn(isDrawn: boolean): void;
 }
 
 /** Animation parameters. They depend on the nara's temper, which derives from its personality. */
@@ -97,6 +102,10 @@ const motionStyles: Readonly<Record<Temper, MotionStyle>> = {
     whenPatted: "laughing",
   },
 };
+
+/** Creatures are added together if less than this time lies between one and the next. */
+const burstGapMs = 250;
+const drawnAtOnce = 10;
 
 const beatMs = 3500;
 /**
@@ -142,7 +151,7 @@ export function createCreatures(
   page: Window & typeof globalThis,
   onBeat: (beat: number) => void = () => {},
 ): Creatures {
-  const all = new WeakMap<Element, LivingCreature>();
+  const all = new Map<Element, LivingCreature>();
   const visible = new Map<Element, LivingCreature>();
   const reducedMotion = page.matchMedia("(prefers-reduced-motion: reduce)");
   let count = 0;
@@ -155,6 +164,16 @@ export function createCreatures(
     }
     beatWhileSeen();
   });
+
+  let burst = { size: 0, atMs: 0 };
+  const nearness = new page.IntersectionObserver(
+    (entries) => {
+      for (const { target, isIntersecting } of entries) {
+        all.get(target)?.setDrawn(isIntersecting || all.size <= drawnAtOnce);
+      }
+    },
+    { rootMargin: "50%", scrollMargin: "50%" },
+  );
 
   let beat = 0;
   const moveOnBeat = (): void => {
@@ -202,10 +221,15 @@ export function createCreatures(
       const creature = createCreature(page, element, count, () => reducedMotion.matches);
       all.set(element, creature);
       visibility.observe(element);
+      const atMs = page.performance.now();
+      burst = { size: atMs - burst.atMs < burstGapMs ? burst.size + 1 : 1, atMs };
+      creature.setDrawn(burst.size <= drawnAtOnce);
+      nearness.observe(element);
       return creature;
     },
     remove(element: HTMLElement) {
       visibility.unobserve(element);
+      nearness.unobserve(element);
       visible.delete(element);
       all.delete(element);
     },
@@ -225,6 +249,7 @@ function createCreature(
 ): LivingCreature {
   const [ground, body] = [addLayer(element, "ground"), addLayer(element, "body")];
   let shown: { readonly appearance: CreatureAppearance; readonly mood: Mood } | undefined;
+  let isDrawn = false;
   let passingMood: Mood | undefined;
   let drawn = { ground: "", body: "" };
   let motion = motionStyles.calm;
@@ -245,11 +270,13 @@ function createCreature(
   const draw = (): void => {
     if (shown === undefined) return;
     const mood = passingMood ?? shown.mood;
-    const layers = drawCreature(shown.appearance, { mood, idPrefix: `creature-${number}` });
+    element.dataset.mood = mood;
+    const layers = isDrawn
+      ? drawCreature(shown.appearance, { mood, idPrefix: `creature-${number}` })
+      : { ground: "", body: "" };
     if (layers.ground !== drawn.ground) ground.innerHTML = layers.ground;
     if (layers.body !== drawn.body) body.innerHTML = layers.body;
     drawn = layers;
-    element.dataset.mood = mood;
     setOn(".gaze", isAsleep() ? "" : gaze);
   };
 
@@ -285,6 +312,11 @@ function createCreature(
       draw();
     },
     feel,
+    setDrawn(isDrawnNow: boolean) {
+      if (isDrawn === isDrawnNow) return;
+      isDrawn = isDrawnNow;
+      draw();
+    },
     lookAt(spot: Spot | undefined) {
       attentiveUntilMs = spot === undefined ? 0 : Number.POSITIVE_INFINITY;
       if (spot === undefined) turnEyes(0, 0);

@@ -53,6 +53,29 @@ export function listPeople(source: PeopleSource, kindOf: NaraNames["kindOf"]): P
   return people;
 }
 
+/** Answers for one row of a list what would otherwise take a search through the whole list. */
+export interface KeyIndex {
+  friendWith(key: string | undefined): FriendView | undefined;
+  /** Returns whether another friend, or a neighbour that has succeeded a deleted one, has the name. */
+  hasNamesake(nara: Pick<FriendView, "key" | "name">): boolean;
+}
+
+export function indexKeys(
+  friends: readonly FriendView[],
+  neighbours: readonly NeighbourView[],
+): KeyIndex {
+  const byKey = new Map<string | undefined, FriendView>(friends.map((one) => [one.key, one]));
+  const keysByName = new Map<string, readonly string[]>();
+  const add = (name: string, key: string) =>
+    keysByName.set(name, [...(keysByName.get(name) ?? []), key]);
+  for (const { name, key } of friends) add(name, key);
+  for (const { name, publicKey } of neighbours) if (publicKey) add(name, publicKey);
+  return {
+    friendWith: (key) => byKey.get(key),
+    hasNamesake: ({ key, name }) => keysByName.get(name)?.some((other) => other !== key) ?? false,
+  };
+}
+
 /** Counts the people who live in the village, including the user. */
 export const countPeople = ({ awake, sleepers }: People): number =>
   1 + awake.length + sleepers.length;

@@ -26,6 +26,7 @@ export interface FakeHost extends NaraConnection {
 /** The results of the commands that Home sends by itself. All others fail. */
 const results: Partial<CommandResults> = {
   listAlbumItems: [],
+  listPostcardReturns: [],
   recallOpinionsOfMe: [],
   readLastVisit: null,
 };

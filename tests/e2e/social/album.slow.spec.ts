@@ -41,7 +41,7 @@ for (const { residents, sections } of [
         await newPhone(browser),
       ];
       await visitAfterBirth(ben, server.url);
-      await navigateTo(ben, "Network");
+      await openView(ben, "/network?tab=map");
       await expect(ben.locator(".map-connections [data-state=open]")).toHaveCount(2);
       await visitAfterBirth(ana, server.url);
       await openView(ana, "/settings?network");

@@ -285,9 +285,17 @@ function friendView(friend: Friend, deps: FriendsViewDeps): FriendView {
   };
 }
 
-const newsOf = (conversations: Conversations, key: string): readonly FriendMessageView[] =>
-  latestOf(Object.values(conversations.with(key).theirs), maxNews)
-    .map((message) => toMessageView(conversations, key, message))
+const newsOf = (conversations: Conversations, friends: readonly NaraCard[]): FriendMessageView[] =>
+  friends
+    .flatMap(({ key }) =>
+      latestOf(Object.values(conversations.with(key).theirs), maxNews).map((message) => ({
+        key,
+        message,
+      })),
+    )
+    .sort((a, b) => a.message.atMs - b.message.atMs)
+    .slice(-maxNews)
+    .map(({ key, message }) => toMessageView(conversations, key, message))
     .map((view) => (view.type === "letter" ? { ...view, text: "", dream: undefined } : view));
 
 export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): FriendsView {
@@ -319,10 +327,7 @@ export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): Friend
         isBlocked(userData, key) ? [] : { key, name, isByOperator: true },
       ),
     ],
-    news: all
-      .flatMap(({ key }) => newsOf(conversations, key))
-      .sort((a, b) => a.atMs - b.atMs)
-      .slice(-maxNews),
+    news: newsOf(conversations, all),
     unreadLetters: all.reduce((sum, friend) => sum + friend.unreadLetters, 0),
     ...readPats(userData),
     mailbox: mailbox.state(),

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
+import { unwrap } from "../../../nara/testing/unwrap.ts";
 import type { AppNara } from "../../app-nara.ts";
 import { createIdleNara } from "../../testing/idle-nara.ts";
 import { userDataService } from "../../user-data/user-data.ts";
-import { type AlbumItem, albumService } from "./album.ts";
+import { type AlbumItem, type AlbumQuery, albumService } from "./album.ts";
 
 const { name, id, aura, personality } = createIdleNara().view().me;
 const albumItem = (atMs: number, kind: AlbumItem["kind"] = "game"): AlbumItem => ({
@@ -48,4 +49,22 @@ test("a resident's postcard is stored in the album, but does not enable sync", a
   await add(nara, [albumItem(1, "resident-postcard")]);
   expect(await nara.listAlbumItems()).toMatchObject({ value: [albumItem(1, "resident-postcard")] });
   expect(nara.view().sync.hasUserData).toBe(false);
+});
+
+test("a query returns only the part of the album that it asks for", async () => {
+  const nara = createIdleNara();
+  const mark = { nara: "alice", aura, stamp: "", atMs: 0, signature: "" };
+  const items = Array.from({ length: 300 }, (_, atMs) => ({
+    ...albumItem(atMs, atMs % 2 === 0 ? "postcard" : "game"),
+    marks: atMs % 100 === 0 ? [mark] : [],
+  }));
+  await add(nara, items);
+  const timesOf = async (query: AlbumQuery) =>
+    (await unwrap(nara.listAlbumItems(query))).map(({ atMs }) => atMs);
+  expect(await timesOf({ kinds: ["postcard"], count: 2 })).toEqual([298, 296]);
+  expect(await timesOf({ kinds: ["game"], count: 1, sinceMs: 295 })).toEqual([299, 297, 295]);
+  expect(await timesOf({ count: 0, sinceMs: 298 })).toEqual([299, 298]);
+  expect(await timesOf({ nara: "alice" })).toEqual([200, 100, 0]);
+  expect(await unwrap(nara.countAlbumItems({ kinds: ["game"] }))).toBe(150);
+  expect(await unwrap(nara.listPostcardReturns())).toHaveLength(150);
 });

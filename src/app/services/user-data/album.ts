@@ -6,19 +6,24 @@
 
 import * as v from "valibot";
 import { ok } from "../../../nara/base/result.ts";
+import { wholeNumber } from "../../../nara/base/schemas.ts";
 import { service } from "../../../nara/runtime/service.ts";
-import { command } from "../../../nara/runtime/service-api.ts";
+import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { appearanceEntries } from "../../base/appearance-schema.ts";
+import { isInAlbum } from "../../gate/fields.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
+import { gateService } from "../gate.ts";
 import { removalsService } from "../removals.ts";
 
 const { aura } = appearanceEntries;
 
+const kindSchema = v.picklist(["postcard", "resident-postcard", "stamp", "game", "checkpoint"]);
+
 const albumItemSchema = v.object({
   /** A unique id that starts with the item's kind. */
   id: v.string(),
-  kind: v.picklist(["postcard", "resident-postcard", "stamp", "game", "checkpoint"]),
+  kind: kindSchema,
   /** A snapshot of the nara that the item belongs to. */
   nara: v.object({ name: v.string(), ...appearanceEntries }),
   atMs: v.number(),
@@ -58,6 +63,16 @@ export const residentPostcards = collection("resident-postcards", albumItemSchem
 });
 const collections = [albumItems, residentPostcards];
 
+const querySchema = v.object({
+  kinds: v.optional(v.array(kindSchema)),
+  /** Selects the items in which this nara took part. */
+  nara: v.optional(shortText),
+  /** Selects only this many of the newest items, and beyond them those from `sinceMs` on. */
+  count: v.optional(wholeNumber(0)),
+  sinceMs: v.optional(v.number()),
+});
+export type AlbumQuery = v.InferOutput<typeof querySchema>;
+
 const newestFirst = (a: AlbumItem, b: AlbumItem): number =>
   b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
 
@@ -69,8 +84,8 @@ const narasIn = ({ nara, marks, authorKey }: AlbumItem) => [
 
 export const albumService = service({
   name: "album",
-  needs: { userData: userDataService, removals: removalsService },
-  setup(nara, { userData, removals }) {
+  needs: { userData: userDataService, removals: removalsService, gate: gateService },
+  setup(nara, { userData, removals, gate }) {
     const list = (): AlbumItem[] =>
       collections.flatMap((source) => userData.entries(source).map(([, item]) => item));
     const onNarasChange = removals.addSource(() => list().flatMap(narasIn));
@@ -91,16 +106,45 @@ export const albumService = service({
         }
       });
 
+    const find = ({ kinds, nara: name, count = Infinity, sinceMs = Infinity }: AlbumQuery) =>
+      list()
+        .filter(({ kind }) => kinds?.includes(kind) ?? true)
+        .filter(({ marks }) => name === undefined || marks.some((mark) => mark.nara === name))
+        .filter((item) => isInAlbum(item, gate.standingOf))
+        .sort(newestFirst)
+        .filter(({ atMs }, index) => index < count || atMs >= sinceMs);
+    /** Reads in a transaction, which waits until the user data is loaded. */
+    const read = <Value>(select: () => Value) => userData.transact(() => ok(select()));
+
     return {
       add,
       /** The items are too large for the view. Pages refetch them when `revision` changes. */
       views: { album: () => ({ revision }) },
       commands: {
-        /** Returns all items, newest first. */
+        /** Returns the items that match a query, or else all, newest first. */
         listAlbumItems: command({
+          takes: [v.optional(querySchema)],
+          sends: false,
+          onlyReads: true,
+          run: (query?: AlbumQuery) => read(() => find(query ?? {})),
+        }),
+        countAlbumItems: command({
+          takes: [querySchema],
+          sends: false,
+          onlyReads: true,
+          run: (query: AlbumQuery) => read(() => find(query).length),
+        }),
+        /** Returns when each of this nara's postcards came home. */
+        listPostcardReturns: command({
           takes: [],
           sends: false,
-          run: () => userData.transact(() => ok(list().sort(newestFirst))),
+          onlyReads: true,
+          run: () =>
+            read(() =>
+              list().flatMap((item) =>
+                item.kind === "postcard" && item.nara.id === nara.me.id ? item.atMs : [],
+              ),
+            ),
         }),
       },
     };

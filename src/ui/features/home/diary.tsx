@@ -16,6 +16,7 @@ import { roundedAgeMs } from "../../../locales/formats.ts";
 import { plain } from "../../../locales/phrase.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
 import { createCut } from "../../base/cut.ts";
+import { createPacedList } from "../../base/paced.ts";
 import { Deferred, Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
@@ -80,6 +81,7 @@ export const Diary = () => {
     return texts.earlierDay((rowsIn(section)[0] ?? foldedIn(section)[0])?.atMs ?? now());
   };
   const isEarlierDay = (section: DiarySection) => section !== "missed" && section < today();
+  const pacedSections = createPacedList(() => [...sections().keys()], 1);
   const isInSight = useIsPageInSight();
   markMailRead(() => (isInSight() ? unreadMailOf([...sections().keys()].flatMap(rowsIn)) : []));
   createEffect(() => {
@@ -88,7 +90,7 @@ export const Diary = () => {
   return (
     <section class="diary" aria-label={texts.title}>
       <Deferred>
-        <For each={[...sections().keys()]}>
+        <For each={pacedSections()}>
           {(section) => (
             <>
               <h2 class="diary-day">{titleOf(section)}</h2>
@@ -151,7 +153,8 @@ export const useStories = (
   const page = usePage();
   const { client, catalogue, names } = page;
   const { view } = client;
-  const album = useAlbum();
+  const sinceMs = client.nowMs() - maxAlbumItemAgeMs;
+  const album = useAlbum(() => ({ count: 0, sinceMs }));
   /**
    * The ids of all stories that were unread at some point. They stay pinned after being marked as
    * read, so that no row moves while the user is reading.
@@ -198,6 +201,7 @@ export const Stories = (props: StoriesProps) => {
   const byId = createMemo(() => new Map(props.stories.map((story) => [story.id, story])));
   const { client } = usePage();
   const isHere = ({ link: { view, subject } }: Story): boolean =>
+    props.onPageOf !== undefined &&
     view === "nara" &&
     subject !== undefined &&
     (findFriend(client.view, subject)?.name ?? subject) === props.onPageOf;

@@ -145,7 +145,7 @@ const Ladder = (props: {
     <ShowMore items={props.steps} initialCount={props.initialCount} isPinned={isMine}>
       {(shown) => (
         <ol class="ladder" classList={{ unranked: props.steps.every(({ place }) => place === 0) }}>
-          <Rows each={shown()}>
+          <Rows each={shown()} isPaced>
             {(step) => (
               <Step
                 step={step}

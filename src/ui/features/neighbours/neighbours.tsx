@@ -46,7 +46,7 @@ const sections = {
 const fadedNoticeDays = 7;
 
 export const Neighbours = () => {
-  const { client, names, now } = usePage();
+  const { client, keys, names, now } = usePage();
   const { view } = client;
   const texts = useTexts("neighbours");
   const { busy } = useTexts("notices");
@@ -58,6 +58,7 @@ export const Neighbours = () => {
    */
   const namesakes = createMemo(() =>
     view.friends.all
+      .filter(keys().hasNamesake)
       .filter(
         ({ key, name, standing }) => standing !== "deleted" && findFriend(view, name)?.key !== key,
       )
@@ -154,16 +155,18 @@ export const Neighbours = () => {
 
 const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => (
   <ul class="neighbour-cards">
-    <Rows each={props.neighbours}>{(neighbour) => <Card neighbour={neighbour} />}</Rows>
+    <Rows each={props.neighbours} isPaced>
+      {(neighbour) => <Card neighbour={neighbour} />}
+    </Rows>
   </ul>
 );
 
 const Card = (props: { readonly neighbour: NeighbourView }) => {
-  const { view } = usePage().client;
+  const { client, keys } = usePage();
   const texts = useTexts("neighbours");
   const open = useView();
-  const friend = () => findFriend(view, props.neighbour.publicKey);
-  const online = () => shownOnline(props.neighbour, view);
+  const friend = () => keys().friendWith(props.neighbour.publicKey);
+  const online = () => shownOnline(props.neighbour, client.view);
   const subject = (known = friend()): string => (known ? subjectOf(known) : props.neighbour.name);
   return (
     <li>
@@ -206,9 +209,9 @@ export const OnlineStatus = (props: {
   readonly publicKey?: string;
 }) => {
   const texts = useTexts("common");
-  const { view } = usePage().client;
+  const { keys } = usePage();
   const { relations } = useTexts("friendship");
-  const isDeleted = (): boolean => relationTo(view, props.publicKey) === "deleted";
+  const isDeleted = (): boolean => relationTo(keys().friendWith(props.publicKey)) === "deleted";
   return (
     <span class="online-status" data-online={isDeleted() ? "NOT_SEEN" : props.online}>
       <svg viewBox="0 0 12 12" aria-hidden="true">

@@ -127,7 +127,7 @@ export const BlockAndRemove = (props: {
   readonly nara: Pick<NeighbourView, "name" | "publicKey">;
   readonly friend: FriendView | undefined;
 }) => {
-  const { client, names } = usePage();
+  const { keys, names } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("friendship");
   const feedback = createFeedback();
@@ -157,7 +157,7 @@ export const BlockAndRemove = (props: {
   return (
     <div class="stack block-and-remove" ref={section}>
       <Show
-        when={relationTo(client.view, nara().key) !== "deleted"}
+        when={relationTo(keys().friendWith(nara().key)) !== "deleted"}
         fallback={
           <div class="buttons">
             <RemoveButton />

@@ -157,7 +157,7 @@ export const NeighbourHistory = (props: {
     refetchOn: () => view.activities.findLast(({ isMine }) => isMine)?.id,
     pollIntervalMs,
   });
-  const album = useAlbum();
+  const album = useAlbum(() => ({ nara: props.name }));
   const lines = (): readonly string[] => {
     const found = relationship.value();
     if (found === undefined) return [];

@@ -4,7 +4,7 @@
  * on a narrow one.
  */
 
-import { createMemo, createUniqueId, For, mergeProps, Show } from "solid-js";
+import { createMemo, createUniqueId, For, mergeProps, type ParentProps, Show } from "solid-js";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
 import { Prose } from "../../components/nara-name.tsx";
@@ -13,7 +13,7 @@ import { useNetworkTexts } from "./base/network-texts.ts";
 import { type NetworkSelection, tabs } from "./base/source.ts";
 import { Details } from "./details.tsx";
 import { LogPanel } from "./log/log-panel.tsx";
-import { MapPanel, type MapPanelProps } from "./map/map-panel.tsx";
+import { MapPanel, type MapPanelProps, trackLastMessages } from "./map/map-panel.tsx";
 import { MemoryPanel, type MemoryPanelProps } from "./memory/memory-panel.tsx";
 import { OpinionsPanel } from "./opinions/opinions-panel.tsx";
 import { createRewind } from "./rewind/rewind.ts";
@@ -21,6 +21,16 @@ import { Strip } from "./rewind/strip.tsx";
 import "./dashboard.css";
 
 const noDetails = { nara: undefined, giver: undefined, subject: undefined };
+
+/** Builds a panel when it is first shown. It then stays, with its state. */
+const OnceShown = (props: ParentProps<{ readonly isShown: boolean }>) => {
+  const wasShown = createMemo((before) => before || props.isShown, false);
+  return (
+    <Show when={wasShown()}>
+      <Boundary>{props.children}</Boundary>
+    </Show>
+  );
+};
 
 export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
   const id = createUniqueId();
@@ -85,9 +95,15 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
     </h1>
   );
 
+  const lastMessageOf = trackLastMessages(rewind.source);
   const panels = {
     map: () => (
-      <MapPanel {...panelProps} title={isWide() && <Title />} labLink={isWide() && props.labLink} />
+      <MapPanel
+        {...panelProps}
+        lastMessageOf={lastMessageOf}
+        title={isWide() && <Title />}
+        labLink={isWide() && props.labLink}
+      />
     ),
     log: () => <LogPanel {...panelProps} />,
     opinions: () => <OpinionsPanel {...panelProps} />,
@@ -126,7 +142,6 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
           </For>
         </div>
       </Show>
-      {/* Hidden tabs stay mounted, so that they keep what they have collected from the trace. */}
       <For each={["map", "log", "opinions", "memory"] as const}>
         {(tab) => (
           <div
@@ -149,7 +164,10 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
               </Show>
               <FilterNotice />
             </Show>
-            <Boundary>{panels[tab]()}</Boundary>
+            {/* The log collects drops and messages from the trace, even while it is hidden. */}
+            <OnceShown isShown={tab === "log" || isWide() || tab === current()}>
+              {panels[tab]()}
+            </OnceShown>
           </div>
         )}
       </For>

@@ -5,14 +5,13 @@ import type { Activity } from "../../../app/activity/activity.ts";
 import { fromReturnedCard } from "../../../app/activity/journeys.ts";
 import {
   type AlbumItem,
-  albumItemsOf,
+  type AlbumQuery,
   playedGameOf,
   postcardOf,
-  returnedCards,
 } from "../../../app/view/album-items.ts";
 import { findNextCreditMs } from "../../../worker/protocol.ts";
 import { usePage } from "../../context/page-context.ts";
-import { createQuery } from "../../context/query.ts";
+import { createQuery, type QueryOptions } from "../../context/query.ts";
 
 /**
  * Reconstructs activities from the album's games and postcards. The original activities are held
@@ -30,15 +29,15 @@ export const activitiesFromAlbum = (
     return { type: "game", id, atMs, actor: game.name, isMine: true, game, isPlayedByUser: true };
   });
 
-/**
- * Queries the album items, newest first. Refetches them when another tab or device changes the
- * album.
- */
-export function useAlbum() {
+/** Makes a query refetch when another tab or device changes the album. */
+export function followAlbum(): QueryOptions {
   const { view } = usePage().client;
-  const { value, error } = createQuery("listAlbumItems", (): [] => [], {
-    refetchOn: () => [view.me.id, view.album.revision],
-  });
+  return { refetchOn: () => [view.me.id, view.album.revision] };
+}
+
+/** Queries a part of the album, newest first. */
+export function useAlbum(query: () => AlbumQuery) {
+  const { value, error } = createQuery("listAlbumItems", () => [query()], followAlbum());
   return {
     items: (): readonly AlbumItem[] => value() ?? [],
     isLoading: (): boolean => value() === undefined && error() === undefined,
@@ -51,11 +50,12 @@ export function useAlbum() {
  */
 export function useNextCreditMs(): () => number | undefined {
   const { client, now } = usePage();
-  const album = useAlbum();
-  const nextCreditMs = createMemo(() => {
-    const { me, postcards } = client.view;
-    const cards = returnedCards(albumItemsOf(album.items(), me.id), postcards.home);
-    return findNextCreditMs(cards.map(({ homeAtMs }) => homeAtMs));
-  });
+  const stored = createQuery("listPostcardReturns", (): [] => [], followAlbum());
+  const nextCreditMs = createMemo(() =>
+    findNextCreditMs([
+      ...(stored.value() ?? []),
+      ...client.view.postcards.home.map(({ homeAtMs }) => homeAtMs),
+    ]),
+  );
   return () => (nextCreditMs() > now() ? nextCreditMs() : undefined);
 }

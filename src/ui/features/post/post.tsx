@@ -163,7 +163,7 @@ const Postcards = () => {
 export const Postcard = (props: { readonly id: string }) => {
   const { view } = usePage().client;
   const texts = useTexts("postcards");
-  const album = useAlbum();
+  const album = useAlbum(() => ({ kinds: ["postcard"] }));
   const hasId = ({ id }: { readonly id: string }): boolean => id === props.id;
   const returned = createMemo(() => returnedCards(album.items(), view.postcards.home).find(hasId));
   const underWay = () => view.postcards.underWay.find(hasId);
@@ -283,6 +283,8 @@ const LetterList = () => {
   const texts = useTexts("letters");
   const route = useView();
   const open = useSubject(() => (route().name === "letters" && route().subject) || "");
+  const friends = createMemo(() => byLatestLetter(view.friends.all));
+  const openKey = createMemo(() => open.friend()?.key);
   return (
     <Show
       when={view.friends.all.length > 0}
@@ -299,8 +301,8 @@ const LetterList = () => {
       }
     >
       <ul class="pen-friends">
-        <Rows each={byLatestLetter(view.friends.all)}>
-          {(friend) => <InboxRow friend={friend} isOpen={friend.key === open.friend()?.key} />}
+        <Rows each={friends()} isPaced>
+          {(friend) => <InboxRow friend={friend} isOpen={friend.key === openKey()} />}
         </Rows>
       </ul>
     </Show>

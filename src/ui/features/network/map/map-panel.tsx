@@ -32,24 +32,29 @@ export interface MapPanelProps extends PanelProps {
   readonly labLink?: JSX.Element;
 }
 
-export const MapPanel = (props: MapPanelProps) => {
-  const { source } = props;
-  const { view } = source;
-  const { names } = useDisplay();
-  const texts = useNetworkTexts("map");
-  const deps: SignalDeps = {
-    texts,
-    shownName: names.shownName,
+function useSignalDeps({ view }: NetworkSource): SignalDeps {
+  return {
+    texts: useNetworkTexts("map"),
+    shownName: useDisplay().names.shownName,
     get me() {
       return view.me.name;
     },
   };
+}
+
+export const MapPanel = (
+  props: MapPanelProps & { lastMessageOf(name: string): string | undefined },
+) => {
+  const { source } = props;
+  const { view } = source;
+  const { names } = useDisplay();
+  const deps = useSignalDeps(source);
+  const texts = useNetworkTexts("map");
   const [mode, setMode] = createSignal<MapMode>("map");
   // Any nara can be watched, but only the user's own takes commands.
   const isMine = names.kindOf(deps.me) === "me";
   const actions = isMine ? createActions(source, deps) : undefined;
   const overlay = () => actions?.overlay() ?? emptyOverlay;
-  const lastMessageOf = trackLastMessages(source, deps);
   const select = (nara: string | undefined) => props.onSelect({ nara });
   const showsScale = (): boolean => props.selection.nara !== undefined;
   const matchesSelection = (name: string | undefined): boolean =>
@@ -145,7 +150,7 @@ export const MapPanel = (props: MapPanelProps) => {
             badges={overlay().badges}
             statusOf={statusOf}
             roundTripOf={roundTripOf}
-            lastMessageOf={lastMessageOf}
+            lastMessageOf={props.lastMessageOf}
             selected={props.selection.nara}
             onSelect={select}
           />
@@ -184,7 +189,8 @@ const Legend = (props: {
 };
 
 /** Returns a lookup of the latest message to or from a neighbour, which updates once a second. */
-function trackLastMessages(source: NetworkSource, deps: SignalDeps) {
+export function trackLastMessages(source: NetworkSource) {
+  const deps = useSignalDeps(source);
   const { now } = useDisplay();
   const { sent, received } = deps.texts.table;
   const latest = createMemo<Map<string, string | undefined>>(

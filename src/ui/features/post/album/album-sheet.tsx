@@ -15,7 +15,6 @@ import {
 } from "solid-js";
 import { isPlace } from "../../../../app/services/dreams/places.ts";
 import { type AlbumItem, postcardOf } from "../../../../app/view/album-items.ts";
-import { createCut } from "../../../base/cut.ts";
 import { shareImage } from "../../../browser/downloads.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
@@ -28,7 +27,7 @@ import { attainablePlaces } from "../../dreams/attainable-places.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { WithPresentViews } from "../../residents/residents.tsx";
-import { useAlbum } from "../album-items.ts";
+import { followAlbum, useAlbum } from "../album-items.ts";
 import {
   type CardTexts,
   type DrawingStyle,
@@ -39,19 +38,33 @@ import "./album.css";
 
 const perPage = 11;
 
-const isPostcard = ({ kind }: AlbumItem): boolean =>
-  kind === "postcard" || kind === "resident-postcard";
+const postcardKinds: AlbumItem["kind"][] = ["postcard", "resident-postcard"];
+const keepsakeKinds: AlbumItem["kind"][] = ["stamp", "game", "checkpoint"];
+
+/** Queries the shown items of a section. One that has been shown stays, as in base/cut.ts. */
+function useSection(kinds: AlbumItem["kind"][]) {
+  const [count, setCount] = createSignal(perPage);
+  let sinceMs: number | undefined;
+  const { items, isLoading } = useAlbum(() => ({ kinds, count: count(), sinceMs }));
+  createEffect(() => {
+    sinceMs = items().at(-1)?.atMs;
+  });
+  const total = createQuery("countAlbumItems", () => [{ kinds }], followAlbum());
+  return {
+    items,
+    isEmpty: (): boolean => !isLoading() && items().length === 0,
+    total: (): number => total.value() ?? items().length,
+    showMore: () => setCount(items().length + perPage),
+  };
+}
 
 export const AlbumSheet = () => {
   const { view } = usePage().client;
   const texts = useTexts("album");
-  const album = useAlbum();
-
-  const postcards = () => album.items().filter(isPostcard);
-  const keepsakes = () => album.items().filter((item) => !isPostcard(item));
+  const [postcards, keepsakes] = [useSection(postcardKinds), useSection(keepsakeKinds)];
   const isEmpty = (): boolean =>
-    !album.isLoading() &&
-    album.items().length === 0 &&
+    postcards.isEmpty() &&
+    keepsakes.isEmpty() &&
     view.dreams.count === 0 &&
     !view.presents.characters.some(({ presents }) =>
       presents.some(({ state }) => state === "opened"),
@@ -64,26 +77,23 @@ export const AlbumSheet = () => {
       </Show>
       <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
       <WithPresentViews>{(views) => <views.PresentSlots texts={views.texts} />}</WithPresentViews>
-      <ItemSection title={texts.postcards} items={postcards()} />
-      <ItemSection title={texts.keepsakes} items={keepsakes()} />
+      <ItemSection title={texts.postcards} {...postcards} />
+      <ItemSection title={texts.keepsakes} {...keepsakes} />
     </Dialog>
   );
 };
 
 /** Renders a paginated section of the album, unless it is empty. */
-const ItemSection = (props: { readonly title: string; readonly items: readonly AlbumItem[] }) => {
+const ItemSection = (props: { readonly title: string } & ReturnType<typeof useSection>) => {
   const texts = useTexts("album");
-  const [count, setCount] = createSignal(perPage);
-  const cut = createCut<AlbumItem>(({ id }) => id);
-  const shown = createMemo(() => cut(props.items, count()));
   return (
-    <Show when={props.items.length > 0}>
-      <AlbumSection title={props.title} count={String(props.items.length)}>
+    <Show when={props.items().length > 0}>
+      <AlbumSection title={props.title} count={String(props.total())}>
         <ul class="slots">
-          <Rows each={shown()}>{(item) => <ItemSlot item={item} />}</Rows>
+          <Rows each={props.items()}>{(item) => <ItemSlot item={item} />}</Rows>
         </ul>
-        <Show when={props.items.length > shown().length}>
-          <button type="button" class="more" onClick={() => setCount(shown().length + perPage)}>
+        <Show when={props.total() > props.items().length}>
+          <button type="button" class="more" onClick={props.showMore}>
             {texts.showMore}
           </button>
         </Show>
@@ -99,7 +109,7 @@ const ItemSlot = (props: { readonly item: AlbumItem }) => {
     const text = item.kind === "resident-postcard" ? translateNews(item.text) : item.text;
     return describeAlbumItem(catalogue, { ...item, text }, names.shownName);
   });
-  const isCard = isPostcard(props.item);
+  const isCard = postcardKinds.includes(props.item.kind);
   return (
     <Slot
       title={

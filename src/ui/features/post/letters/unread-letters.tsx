@@ -54,7 +54,10 @@ export function showOnAppIcon(count: () => number): void {
 export const byLatestLetter = (friends: readonly FriendView[]): readonly FriendView[] => {
   const latestMs = ({ lastLetter, sinceMs, game }: FriendView): number =>
     Math.max(lastLetter?.atMs ?? sinceMs, game?.state === "my turn" ? game.atMs : 0);
-  return friends.toSorted((a, b) => latestMs(b) - latestMs(a));
+  return friends
+    .map((friend) => ({ friend, atMs: latestMs(friend) }))
+    .sort((a, b) => b.atMs - a.atMs)
+    .map(({ friend }) => friend);
 };
 
 /**
@@ -62,7 +65,7 @@ export const byLatestLetter = (friends: readonly FriendView[]): readonly FriendV
  * other friends are listed in the diary.
  */
 export const writerOnCard = ({ all }: FriendsView): FriendView | undefined =>
-  byLatestLetter(all).find(({ unreadLetters }) => unreadLetters > 0);
+  byLatestLetter(all.filter(({ unreadLetters }) => unreadLetters > 0))[0];
 
 export const LetterCard = () => {
   const { view } = usePage().client;
@@ -87,7 +90,7 @@ export const LetterCard = () => {
 
 /** Returns the friend whose challenge has a card on the Home page. The diary lists the others. */
 export const challengerOnCard = ({ all }: FriendsView): FriendView | undefined =>
-  byLatestLetter(all).find(hasChallenge);
+  byLatestLetter(all.filter(hasChallenge))[0];
 
 export const ChallengeCard = () => {
   const { view } = usePage().client;
