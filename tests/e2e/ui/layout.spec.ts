@@ -57,7 +57,7 @@ for (const viewport of [smallLaptop, phone]) {
     await navigateTo(page, "Me");
     await expectOnScreen(link(page, /^Settings/));
     await link(page, "Embed").click();
-    await expectOnScreen(page.getByTitle("Preview"));
+    await expectOnScreen(page.getByRole("region", { name: "Preview" }));
     await expectOnScreen(button(page, "Copy"));
     await page.keyboard.press("Escape");
 
