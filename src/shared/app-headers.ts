@@ -45,3 +45,17 @@ export const appHeaders = (scriptHash: string): Readonly<Record<string, string>>
  * workers whose script has one.
  */
 export const embedderPolicy = { name: "cross-origin-embedder-policy", value: "require-corp" };
+
+/**
+ * Returns those of `appHeaders` that a file gets. Browsers ignore most on a module or a style sheet,
+ * where they would only add 600 bytes. Workers obey them, and are therefore not under `/assets/`.
+ */
+export function headersOfFile(
+  path: string,
+  headers: Readonly<Record<string, string>>,
+): [name: string, value: string][] {
+  const isAsset = /^\/assets\/[^/]+\.(js|css)$/.test(path);
+  return Object.entries(headers).filter(
+    ([name]) => !isAsset || /resource-policy|referrer|type-options/.test(name),
+  );
+}

@@ -15,7 +15,12 @@ import { secureHeaders } from "hono/secure-headers";
 import { serveStatic } from "hono/serve-static";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type View, viewAt } from "../../shared/addresses.ts";
-import { appHeaders, embedderPolicy, inlineScriptOf } from "../../shared/app-headers.ts";
+import {
+  appHeaders,
+  embedderPolicy,
+  headersOfFile,
+  inlineScriptOf,
+} from "../../shared/app-headers.ts";
 import { labPolicy } from "../../shared/lab-policy.ts";
 import { streamInChunks } from "./web-routes.ts";
 
@@ -188,12 +193,11 @@ const labHeaders: MiddlewareHandler = async (context, next) => {
 };
 
 function pageHeaders({ scriptHash }: BuiltPage): MiddlewareHandler {
-  const headers = Object.entries(appHeaders(scriptHash));
-  // Browsers ignore the others on a module or a style sheet, where they would only add 600 bytes.
-  const ofAssets = headers.filter(([name]) => /resource-policy|referrer|type-options/.test(name));
+  const headers = appHeaders(scriptHash);
   return async (context, next) => {
     await next();
-    const isAsset = context.res.ok && /^\/assets\/[^/]+\.(js|css)$/.test(rawPathOf(context));
-    for (const [name, value] of isAsset ? ofAssets : headers) context.res.headers.set(name, value);
+    // An error is a document, whatever its path.
+    const path = context.res.ok ? rawPathOf(context) : "";
+    for (const [name, value] of headersOfFile(path, headers)) context.res.headers.set(name, value);
   };
 }

@@ -1,4 +1,9 @@
-import { appHeaders, embedderPolicy, inlineScriptOf } from "../../shared/app-headers.ts";
+import {
+  appHeaders,
+  embedderPolicy,
+  headersOfFile,
+  inlineScriptOf,
+} from "../../shared/app-headers.ts";
 import { hasServer } from "../base/own-server.ts";
 
 /** The types of the precached files (`globPatterns` in vite.config.ts), by extension. */
@@ -20,7 +25,8 @@ export async function createBuiltResponse(
 ): Promise<Response> {
   const extension = path.slice(path.lastIndexOf(".") + 1);
   // A static build has no headers of its own, and its host may allow framing.
-  const headers = new Headers(hasServer ? appHeaders(await hashOf(inlineScriptOf(page))) : {});
+  const ofApp = hasServer ? appHeaders(await hashOf(inlineScriptOf(page))) : {};
+  const headers = new Headers(headersOfFile(path, ofApp));
   headers.set("content-type", contentTypes[extension] ?? "application/octet-stream");
   if (hasServer && extension === "js") headers.set(embedderPolicy.name, embedderPolicy.value);
   return new Response(body, { headers });
