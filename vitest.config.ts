@@ -82,7 +82,7 @@ const timeouts = {
  * Without a cache, Vitest starts the largest files first. These are small but slow, and would
  * otherwise run last, beside an idle core.
  */
-const longestFiles = /\/(regressions|scenarios\.slow)\.test\.ts$/;
+const longestFiles = /\/(regressions|scenarios\.slow|relay\/fuzz|attacks\/clout)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
