@@ -157,7 +157,8 @@ for (const engineName of engineNames) {
           .toEqual({ corner: background, middle: expect.not.arrayContaining([...background]) });
       }
       await reader.evaluate(`${inEmbed("#open")}.click()`);
-      await expect.poll(card).toContain("asleep");
+      // A browser may end the worker before its chau. The last will then follows after 45 seconds.
+      await expect.poll(card, { timeout: 90_000 }).toContain("asleep");
       await reader.evaluate(`${inEmbed("#card button")}.click()`);
       await expect.poll(card).toContain("You said hello.");
       await saveScreenshot(reader, "corner");
