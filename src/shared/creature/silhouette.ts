@@ -105,18 +105,18 @@ type Corner = readonly [x: number, y: number];
 /**
  * Returns a smooth, closed SVG path of quadratic Bézier curves through the midpoints between
  * consecutive points.
+ *
+ * Each control point is the reflection of the one before, so `T` commands need only the midpoints.
+ * Those must be exact, or errors would add up, so the points are rounded to tenths first.
  */
 function smoothPath(points: readonly Corner[]): string {
-  const write = (corner: readonly number[]): string => corner.map((n) => n.toFixed(1)).join(" ");
-  const middleAfter = (index: number): string => {
-    const [[x, y], [nextX, nextY]] = [
-      points.at(index) ?? [0, 0],
-      points[(index + 1) % points.length] ?? [0, 0],
-    ];
-    return write([(x + nextX) / 2, (y + nextY) / 2]);
-  };
-  const curves = points.map((corner, index) => `Q${write(corner)} ${middleAfter(index)}`);
-  return `M${middleAfter(-1)}${curves.join("")}Z`;
+  const tenths = points.map(([x, y]): Corner => [Math.round(10 * x), Math.round(10 * y)]);
+  const middles = tenths.map(([x, y], index) => {
+    const [nextX, nextY] = tenths[(index + 1) % tenths.length] ?? [x, y];
+    return `${(x + nextX) / 20} ${(y + nextY) / 20}`;
+  });
+  const [firstX, firstY] = tenths[0] ?? [0, 0];
+  return `M${middles.at(-1)}Q${firstX / 10} ${firstY / 10} ${middles.join("T")}Z`;
 }
 
 /**

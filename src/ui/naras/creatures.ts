@@ -106,6 +106,8 @@ const motionStyles: Readonly<Record<Temper, MotionStyle>> = {
 /** Creatures are added together if less than this time lies between one and the next. */
 const burstGapMs = 250;
 const drawnAtOnce = 10;
+/** How far from the screen, or from the edge of a scrolling list, a creature is drawn. Chromium adds up both. */
+const nearMargin = "150px";
 
 const beatMs = 3500;
 /**
@@ -172,7 +174,7 @@ export function createCreatures(
         all.get(target)?.setDrawn(isIntersecting || all.size <= drawnAtOnce);
       }
     },
-    { rootMargin: "50%", scrollMargin: "50%" },
+    { rootMargin: nearMargin, scrollMargin: nearMargin },
   );
 
   let beat = 0;

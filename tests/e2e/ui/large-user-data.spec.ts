@@ -26,13 +26,15 @@ test("a phone builds only the creatures, album items and tabs that are in sight"
   for (const row of [rows.first(), rows.last()]) {
     await row.scrollIntoViewIfNeeded();
     await expect(row.locator(".creature > .body:not(:empty)")).toHaveCount(1);
-    await expect(page.locator(".creature > .body:not(:empty)").nth(35)).toHaveCount(0);
+    await expect(page.locator(".creature > .body:not(:empty)").nth(26)).toHaveCount(0);
   }
 
   await openView(page, "/album");
   const postcards = page.locator(".album-section", { has: page.locator(".postcard-thumbnail") });
   await expect(postcards.getByRole("heading")).toContainText("30");
   await expect(postcards.locator(".slot")).toHaveCount(11);
+  await expect(page.locator(".album .slot:last-child .dream-image")).toHaveCount(1);
+  await expect(page.locator(".undrawn-dream")).toHaveCount(0);
   await postcards.locator(".more").click();
   await expect(postcards.locator(".slot")).toHaveCount(22);
 
