@@ -1,5 +1,5 @@
 /** Reactive queries: read-only commands to the nara that are refetched when their input changes. */
-import { createEffect, createMemo, createSignal, on, untrack } from "solid-js";
+import { createMemo, createRenderEffect, createSignal, on, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 import type { NaraClient, ShownResult } from "../connection/nara-client.ts";
@@ -54,7 +54,8 @@ export const createQueryWith = <Name extends CommandName>(
     setFailure(result.ok ? undefined : result);
     if (result.ok) setResponse(reconcile({ value: result.value }, { key }));
   };
-  createEffect(on(queryKey, () => void refetch()));
+  // Ask before the component is laid out, so that the worker computes in the meantime.
+  createRenderEffect(on(queryKey, () => void refetch()));
   return {
     /**
      * The latest successful result, or undefined before the first one. Results are reconciled into

@@ -188,7 +188,8 @@ export const LogPanel = (props: PanelProps) => {
   );
 
   const showFromTop = (unfolded?: Unfolded): void => {
-    scroller?.scrollTo(0, 0);
+    // Scrolling forces a layout.
+    if (rows().length > 0) scroller?.scrollTo(0, 0);
     setOpenGroup(unfolded?.group);
     setClickedKeys(unfolded?.item ? [unfolded.item] : []);
   };
