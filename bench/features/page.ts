@@ -12,6 +12,8 @@ import { withVillage } from "./inputs.ts";
 import { type Interface, type Row, timeOf } from "./table.ts";
 
 const cpuSlowdown = 4;
+/** A phone's scrollbars take no space, so the page is not laid out again when a sheet hides them. */
+const phone = { viewport: { width: 390, height: 844 }, isMobile: true };
 
 interface Session {
   readonly page: Page;
@@ -127,7 +129,7 @@ export const page: Interface<Session> = {
   withSession: (checkout, input, work) =>
     withVillage(checkout, input, [], ({ server, regular }) =>
       withChromium(async (browser) => {
-        const profile = await browser.newContext({ viewport: { width: 390, height: 844 } });
+        const profile = await browser.newContext(phone);
         const tab = await profile.newPage();
         tab.setDefaultTimeout(120_000);
         const userData = generateUserData(regular, input.size);

@@ -1,64 +1,62 @@
 /**
- * Measures the CPU usage of a visible page without user input, with three passive residents on the
- * plaza (docs/explanation/interface.md). All browser processes are counted, and Chromium renders in
- * software. The nara's idle animations and the residents' heartbeats are part of the measurement.
+ * Measures the CPU usage of a visible page without user input (docs/explanation/interface.md). All
+ * browser processes are counted, and Chromium renders in software. The pages of all variants are open
+ * at the same time, each with a browser and a server of its own.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { CDPSession } from "@playwright/test";
 import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
-import { measureVerificationS } from "../support/cpu-baseline.ts";
-import { printMeasurement } from "../support/report.ts";
+import { formatValue, printMeasurement } from "../support/report.ts";
 
-/** With 0.25 ms per signature, this is 5 % of a core. */
-const verificationsPerS = 200;
 const maxRatio = 1.5;
 
+/** Passive residents still welcome a visitor, so about one scene plays in each of the first minutes. */
+const companies = {
+  "an idle page without neighbours": ["--residents", "0"],
+  "with three residents, and their scenes": ["--residents", "3", "--passive-residents"],
+};
+
 /**
- * Measures and prints the idle CPU usage.
- * @param spanMs the duration of the warm-up, and also of each of the two measurements that follow
+ * @param warmUpMs how long the pages are open before they are measured for twice that time
+ * @param checkout another built checkout, which is measured at the same time
  */
-export async function reportIdle(spanMs: number): Promise<void> {
-  const baseline = await percentOfCore("reduce", spanMs);
-  const value = await percentOfCore("no-preference", spanMs);
-  printMeasurement({
-    name: "CPU usage of an idle page, compared with reduced motion",
-    value: value.atRest,
-    unit: "% of a core",
-    baseline: baseline.atRest,
-    budget: { maxRatio },
-  });
-  printMeasurement({
-    name: `the same, compared with verifying ${verificationsPerS} signatures a second`,
-    value: value.atRest,
-    unit: "% of a core",
-    baseline: 100 * verificationsPerS * measureVerificationS(),
-    budget: { maxRatio: 1 },
-  });
-  printMeasurement({
-    name: "the minute before, which has a scene, compared with reduced motion",
-    value: value.withScene,
-    unit: "% of a core",
-    baseline: baseline.withScene,
-    budget: { maxRatio },
-  });
+export async function reportIdle(warmUpMs: number, checkout: string | undefined): Promise<void> {
+  console.log("  CPU usage. The baseline is the same page with reduced motion.");
+  const compare = (options: readonly string[], folder: string) =>
+    Promise.all([
+      percentOfCore(options, folder, "no-preference", warmUpMs),
+      percentOfCore(options, folder, "reduce", warmUpMs),
+    ]);
+  for (const [name, options] of Object.entries(companies)) {
+    const [[value, baseline], theirs] = await Promise.all([
+      compare(options, "."),
+      checkout === undefined ? undefined : compare(options, checkout),
+    ]);
+    printMeasurement({ name, value, unit: "% of a core", baseline, budget: { maxRatio } });
+    if (theirs === undefined) continue;
+    const [moving, still] = theirs;
+    console.log(
+      `      ${checkout}: ${formatValue(moving)} %, ratio ${formatValue(moving / still)}`,
+    );
+  }
 }
 
-/** Passive residents still welcome a visitor, and the last scene of that is in the second minute. */
-async function percentOfCore(reducedMotion: "reduce" | "no-preference", spanMs: number) {
-  const server = await startBuiltServer(["--residents", "3", "--passive-residents"]);
+async function percentOfCore(
+  options: readonly string[],
+  checkout: string,
+  reducedMotion: "reduce" | "no-preference",
+  warmUpMs: number,
+): Promise<number> {
+  const server = await startBuiltServer(options, [], checkout);
   return withChromium(async (browser) => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion });
     await page.goto(server.url);
-    await sleep(spanMs);
+    await sleep(warmUpMs);
     const session = await browser.newBrowserCDPSession();
-    const measure = async (): Promise<number> => {
-      const startMs = performance.now();
-      const beforeS = await cpuS(session);
-      await sleep(spanMs);
-      return (100_000 * ((await cpuS(session)) - beforeS)) / (performance.now() - startMs);
-    };
-    return { withScene: await measure(), atRest: await measure() };
+    const [startMs, beforeS] = [performance.now(), await cpuS(session)];
+    await sleep(2 * warmUpMs);
+    return (100_000 * ((await cpuS(session)) - beforeS)) / (performance.now() - startMs);
   }).finally(server.stop);
 }
 

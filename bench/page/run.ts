@@ -14,5 +14,5 @@ export const run = (options: BenchOptions): Promise<void> =>
     traffic: (isSmall) => reportTraffic(isSmall ? 2_000 : 180_000, options),
     lighthouse: (isSmall) => reportLighthouse(isSmall, options.baseline),
     // After a minute of warm-up, the naras have greeted each other and the JIT compiler has settled.
-    idle: (isSmall) => reportIdle(isSmall ? 2_000 : 60_000),
+    idle: (isSmall) => reportIdle(isSmall ? 2_000 : 60_000, options.baseline),
   });
