@@ -70,7 +70,7 @@ export function stageOf(id: string, graph: Rolldown.ChunkingContext) {
 }
 
 /**
- * Asks Chromium to compile the page's two stages in the background while they download. It would
+ * Asks Chromium to compile the page's scripts in the background while they download. It would
  * otherwise compile each function on the main thread, at its first call
  * (https://v8.dev/blog/explicit-compile-hints).
  */
@@ -82,8 +82,7 @@ export const compileEagerly = (): Plugin => ({
     order: "post",
     handler(_options, bundle) {
       for (const file of Object.values(bundle))
-        if (file.type === "chunk" && (file.name === "index" || file.name === "app"))
-          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+        if (file.type === "chunk") file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
     },
   },
 });

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { common, frame, letters } from "./es/index.ts";
+import { frame } from "./es/embed.ts";
+import { common, letters } from "./es/index.ts";
 import { page as lab } from "./es/lab/page.ts";
 import { statuses } from "./es/network/phrases.ts";
 

@@ -21,10 +21,10 @@ export {
 export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { postcardLimit } from "../nara/codec/written-text.ts";
 export { stamps } from "../nara/events/gestures.ts";
+export { findNextCreditMs } from "../nara/events/journey-steps.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { type MemoryTier, memoryTiers } from "../nara/ledger/eviction-tiers.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
-export { findNextCreditMs } from "../nara/services/postcards/credit.ts";
 export { buildId } from "../shared/build-id.ts";
 export type {
   CommandErrors,

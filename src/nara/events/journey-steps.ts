@@ -20,3 +20,16 @@ const stepsByReason = new Map(
 
 /** Returns the step of a postcard's journey that a reason stands for, if any. */
 export const journeyStepOf = (reason: string): JourneyStep | undefined => stepsByReason.get(reason);
+
+/** Each step earns its author clout at most once in this time (services/postcards/credit.ts). */
+export const creditIntervalMs = 4 * 3_600_000;
+
+/**
+ * Returns from when an author's next postcard earns clout, in Unix milliseconds.
+ *
+ * @param returnsMs when the author's earlier postcards came home, in any order
+ */
+export const findNextCreditMs = (returnsMs: readonly number[]): number =>
+  returnsMs
+    .toSorted((a, b) => a - b)
+    .reduce((dueMs, atMs) => (atMs >= dueMs ? atMs + creditIntervalMs : dueMs), 0);

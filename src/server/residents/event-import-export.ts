@@ -10,7 +10,7 @@ import { access, constants } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { text as readText } from "node:stream/consumers";
 import pLimit from "p-limit";
-import { drops as dropTexts } from "../../locales/en/connection.ts";
+import { drops as dropTexts } from "../../locales/en/views/connection.ts";
 import { maxFrameBytes } from "../../nara/base/limits.ts";
 import type { Log, LogLevel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { games as gameTexts, interactionResults as texts } from "../../locales/en/neighbours.ts";
+import { games as gameTexts, interactionResults as texts } from "../../locales/en/friends.ts";
 import { jokes as jokeTexts } from "../../locales/en/scene.ts";
 import { asShownName } from "../../shared/display-name.ts";
 import { gameResult, teaseResult } from "./action-results.ts";

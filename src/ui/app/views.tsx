@@ -9,12 +9,12 @@ import {
   For,
   type JSX,
   on,
-  onMount,
   type ParentComponent,
   Show,
   untrack,
 } from "solid-js";
 import { Dynamic } from "solid-js/web";
+import { languages } from "../../locales/catalogue.ts";
 import {
   addresses,
   decodeSubject,
@@ -22,7 +22,12 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
-import { Boundary, createLazyComponent, Deferred } from "../components/boundary.tsx";
+import {
+  Boundary,
+  createLazyComponent,
+  Deferred,
+  type LazyComponentProps,
+} from "../components/boundary.tsx";
 import { Dialog } from "../components/layout.tsx";
 import { InterceptionNotice, UpdateNotice } from "../components/site-notices.tsx";
 import { watchHiddenTime, waveOnReturn } from "../connection/page-visibility.ts";
@@ -31,6 +36,7 @@ import { followNotifications } from "../contacts/notifications.ts";
 import { useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
 import { dayOf } from "../context/time.ts";
+import { ViewTextsProvider } from "../context/view-texts.ts";
 import { recordVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
 import { trackMissedNews } from "../features/home/missed-news.tsx";
@@ -46,13 +52,18 @@ import { StorageNotice, UnreadableRecordsNotice } from "../features/settings/sto
 import { createPageLayout, Link, putPageBelowSheet, useView } from "../navigation/navigation.tsx";
 import { basePath, usesHashRouting } from "../navigation/page-address.ts";
 
-export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
+const WithViewsAndTexts = createLazyComponent((language) =>
+  Promise.all([import("./lazy-views.tsx"), languages[language].loadViewTexts()]),
+);
 
-/**
- * Delay after the first paint before the lazy views are prefetched, so that they later open
- * instantly.
- */
-const preloadDelayMs = 2500;
+/** Renders something of lazy-views.tsx, with the texts that it needs. */
+export const WithLazyViews = (props: LazyComponentProps<typeof import("./lazy-views.tsx")>) => (
+  <WithViewsAndTexts wrapper={props.wrapper}>
+    {([views, texts]) => (
+      <ViewTextsProvider.Provider value={texts}>{props.children(views)}</ViewTextsProvider.Provider>
+    )}
+  </WithViewsAndTexts>
+);
 
 interface ViewProps {
   /** Not reactive: read only when the component is created. */
@@ -97,9 +108,21 @@ const sheetRoutes = (Object.keys(addresses) as ViewName[])
     }),
   );
 
+/** Loads the other views ahead of their first use, once the nara no longer needs the bandwidth to connect. */
+function preloadViews(): void {
+  const { catalogue, client, startQueue } = usePage();
+  const isDue = createMemo((before) => before || client.view.plaza.state !== "connecting");
+  createEffect(() => {
+    if (!isDue()) return;
+    for (const { preload } of [WithViewsAndTexts, WithNetworkPage])
+      startQueue.add("rest", () => preload(catalogue.language));
+  });
+}
+
 /** The root layout. The current page stays mounted while a sheet is open over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
-  const { catalogue, client, names, startQueue } = usePage();
+  const { client, names } = usePage();
+  preloadViews();
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
@@ -112,8 +135,6 @@ const PageWithSheet = (props: RouteSectionProps) => {
     const title = name === "report" && client.lacks("reports") ? titles.block : titles.views[name];
     document.title = `${name === "home" ? shown : blocked() ? titles.blockedNara : title(shown)} · nara`;
   });
-  const preload = (): void => WithLazyViews.preload(catalogue.language);
-  onMount(() => window.setTimeout(() => startQueue.add("rest", preload), preloadDelayMs));
   let content!: HTMLElement;
   return (
     <>

@@ -21,6 +21,7 @@ import { createFeedback, Feedback } from "../components/feedback.tsx";
 import { CardScreen } from "../components/layout.tsx";
 import { useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
+import { useViewTexts } from "../context/view-texts.ts";
 import { revokeCodes } from "../features/devices/link-code.ts";
 import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
 import { ReplacedNaras } from "../features/settings/replaced-naras.tsx";
@@ -61,7 +62,8 @@ export const WithoutNara = () => {
  * one elsewhere.
  */
 const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
-  const { noNara: texts, adoption } = useTexts("devices");
+  const { noNara: texts } = useViewTexts("devices");
+  const adoption = useTexts("adoption");
   const { views } = useTexts("titles");
   const replaced = fetchReplacedNaras(usePage().client);
   const reason = () => (history.state?.isErased ? "erased" : props.reason);
@@ -104,7 +106,7 @@ const OnOtherDevice = (props: Extract<HostState, { status: "on-other-device" }>)
     sentCodes,
     lastSignIn: [, setLastSignIn],
   } = usePage();
-  const { otherDevice: texts, signOut } = useTexts("devices");
+  const { otherDevice: texts, signOut } = useViewTexts("devices");
   const feedback = createFeedback();
   const name = (): ShownName => names.shownName(props.name);
   const [isLinked] = createResource([...sentCodes], revokeCodes);
@@ -145,7 +147,7 @@ const OnOtherDevice = (props: Extract<HostState, { status: "on-other-device" }>)
  */
 const Erased = (props: { readonly name: string }) => {
   const page = usePage();
-  const { erased: texts, signIn } = useTexts("devices");
+  const { erased: texts, signIn } = useViewTexts("devices");
   const feedback = createFeedback();
   const replaced = fetchReplacedNaras(page.client);
   return (
@@ -175,7 +177,7 @@ const Erased = (props: { readonly name: string }) => {
 /** Shown while another tab or worker in this browser runs the nara. */
 const Elsewhere = (props: { readonly name: string }) => {
   const { shownName } = usePage().names;
-  const texts = useTexts("devices");
+  const texts = useViewTexts("devices");
   return (
     <main class="splash">
       <h1>{texts.otherTab.title(shownName(props.name))}</h1>

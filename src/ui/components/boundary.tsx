@@ -110,7 +110,7 @@ export const Deferred = (props: DeferredProps) => {
   );
 };
 
-interface LazyComponentProps<Views> extends Pick<BoundaryProps, "wrapper"> {
+export interface LazyComponentProps<Views> extends Pick<BoundaryProps, "wrapper"> {
   readonly children: (views: Views) => JSX.Element;
 }
 

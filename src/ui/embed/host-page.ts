@@ -3,7 +3,7 @@
  * host page provides the language and the theme, and the iframe reports its height and a
  * status text (docs/explanation/embedding.md).
  */
-import type { Catalogue } from "../../locales/catalogue.ts";
+import type { ViewTexts } from "../../locales/catalogue.ts";
 import { embed as en } from "../../locales/en/embed.ts";
 import { embed as es } from "../../locales/es/embed.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
@@ -110,7 +110,7 @@ export const postToHostPage = (news: string, height: number, card?: CardContent)
  * The texts of all languages. They are bundled, because each embed script is a single file that
  * cannot load a translation later.
  */
-export const embedTextsIn: Readonly<Record<Language, Catalogue["embed"]>> = { en, es };
+export const embedTextsIn: Readonly<Record<Language, ViewTexts["embed"]>> = { en, es };
 
 /**
  * Selects the language for an iframe.

@@ -2,9 +2,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { factsOf } from "../../../src/nara/events/event-facts.ts";
+import { findNextCreditMs } from "../../../src/nara/events/journey-steps.ts";
 import { oldestFirst } from "../../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../../src/nara/nara.ts";
-import { findNextCreditMs } from "../../../src/nara/services/postcards/credit.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { storesPostcards } from "../../../src/nara/trust/personality-filter.ts";
 import { openSleepyVillage } from "../../support/sleepy-village.ts";

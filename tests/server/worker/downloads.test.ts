@@ -1,7 +1,7 @@
 /** What the built pages and their workers can download (docs/explanation/embedding.md). */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { expect, test } from "vitest";
-import * as texts from "../../../src/locales/en/index.ts";
+import * as texts from "../../../src/locales/en/views/index.ts";
 
 /** Returns a built file, joined with all scripts that it names directly or indirectly. */
 function readWithScripts(entry: string): string {
@@ -59,7 +59,7 @@ const secondStages = readdirSync("dist/page/assets")
   .map((name) => `assets/${name}`);
 
 test("both stages of the page and the worker, with the MQTT client, stay small", () => {
-  expect(compressedKilobytes([...firstStages, ...secondStages])).toBeLessThan(340);
+  expect(compressedKilobytes([...firstStages, ...secondStages])).toBeLessThan(323);
 });
 
 test("the stages import no other file, which would take one more round trip", () => {

@@ -1,4 +1,5 @@
 /** The texts of the Network page, which are loaded with it. */
+export { mesh, plaza } from "../views/connection.ts";
 export * from "./life.ts";
 export * from "./log.ts";
 export * from "./map.ts";

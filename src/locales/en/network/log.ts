@@ -6,6 +6,7 @@ import type { EventSentences } from "../../event-wording.ts";
 import { withThinSpaces } from "../../formats.ts";
 import { listOf, type Phrase, phrase, plain, type ShownText } from "../../phrase.ts";
 import { common } from "../common.ts";
+import { drops } from "../views/connection.ts";
 import { counted, events } from "./phrases.ts";
 
 const distances = [
@@ -42,6 +43,7 @@ const reports: Partial<EventSentences> = {
 };
 
 export const log = {
+  dropMeanings: drops.meanings,
   title: "Events",
   principle: (name: ShownName, count: number) =>
     phrase`${name} computes its beliefs from ${plain(count === 1 ? "1 event" : `${withThinSpaces(count)} events`)}. Open one to see its effect.`,

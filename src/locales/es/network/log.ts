@@ -2,6 +2,7 @@ import type * as english from "../../en/network/log.ts";
 import { withThinSpaces } from "../../formats.ts";
 import { listOf, phrase, plain } from "../../phrase.ts";
 import { common } from "../common.ts";
+import { drops } from "../views/connection.ts";
 import { counted, events } from "./phrases.ts";
 
 const distances = [
@@ -22,6 +23,7 @@ const channels: ReadonlyMap<string, string> = new Map([
 const traitNames = { chill: "calma", agreeableness: "amabilidad", sociability: "sociabilidad" };
 
 export const log: typeof english.log = {
+  dropMeanings: drops.meanings,
   title: "Eventos",
   principle: (name, count) =>
     phrase`${name} calcula lo que cree a partir de ${plain(count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`)}. Abre uno para ver su efecto.`,

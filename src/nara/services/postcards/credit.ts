@@ -8,13 +8,11 @@
  */
 
 import { msOf } from "../../base/nanoseconds.ts";
-import { type JourneyStep, journeyReasons } from "../../events/journey-steps.ts";
+import { creditIntervalMs, type JourneyStep, journeyReasons } from "../../events/journey-steps.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import type { ReaderDeps } from "../../runtime/service.ts";
 import { dateOf, isScripted, type PostcardSigner } from "./signature-chain.ts";
-
-export const creditIntervalMs = 4 * 3_600_000;
 
 /** A journey takes seconds. The rest allows for slow carriers and for clock skew. */
 const maxPostcardAgeMs = 15 * 60_000;
@@ -60,13 +58,3 @@ export function isCreditDue(
     isEarlierCredit,
   );
 }
-
-/**
- * Returns from when an author's next postcard earns clout, in Unix milliseconds.
- *
- * @param returnsMs when the author's earlier postcards came home, in any order
- */
-export const findNextCreditMs = (returnsMs: readonly number[]): number =>
-  returnsMs
-    .toSorted((a, b) => a - b)
-    .reduce((dueMs, atMs) => (atMs >= dueMs ? atMs + creditIntervalMs : dueMs), 0);

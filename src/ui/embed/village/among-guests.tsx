@@ -3,6 +3,7 @@
  * separate plaza for a website that embeds naras. Each visitor of that website appears there as a
  * nara, called a guest (docs/explanation/embedding.md).
  */
+
 import { onMount, Show } from "solid-js";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -11,6 +12,7 @@ import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { UnsavedText } from "../../features/notebook/data-loss-warnings.tsx";
 import { StorageNotice } from "../../features/settings/storage-notice.tsx";
 import { homeHref } from "../../navigation/page-address.ts";
@@ -20,7 +22,8 @@ import { Guests } from "./guests.tsx";
 export const AmongGuests = (props: { readonly website: string }) => {
   const page = usePage();
   const { client } = page;
-  const texts = useTexts("village");
+  const texts = useViewTexts("village");
+  const catalogue = { ...page.catalogue, village: texts, embed: useViewTexts("embed") };
   const feedback = createFeedback();
   // Reset the URL to Home, so that the dialog that started the visit does not reopen when the nara
   // returns.
@@ -35,7 +38,7 @@ export const AmongGuests = (props: { readonly website: string }) => {
       </h1>
       <p>{texts.keepPageOpen}</p>
       <Guests
-        page={page}
+        page={{ ...page, catalogue }}
         feedback={feedback}
         offer={
           <button
@@ -61,7 +64,7 @@ export const AmongGuests = (props: { readonly website: string }) => {
  */
 export const MeetGuests = (props: { readonly website: string }) => {
   const { client } = usePage();
-  const texts = useTexts("village");
+  const texts = useViewTexts("village");
   const firstScreen = useTexts("firstScreen");
   const { me } = client.view;
   const feedback = createFeedback();

@@ -208,7 +208,7 @@ void loadVillageCatalogue(languageOfFrame(window)).then((catalogue) => {
   render(() => {
     const page = createGuestPage(host, catalogue);
     // Of the components here, only `Boundary` reads texts from the context, and those are loaded.
-    const display = { ...page, catalogue: catalogue as Catalogue };
+    const display = { ...page, catalogue: catalogue as Pick<Catalogue, "broken"> as Catalogue };
     return (
       <DisplayContextProvider.Provider value={display}>
         <Boundary>

@@ -8,14 +8,14 @@ import type { GameResult } from "../../../app/base/hands.ts";
 import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
-import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { Catalogue, ViewTexts } from "../../../locales/catalogue.ts";
 import type { ShownText } from "../../../locales/phrase.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../nara/identity/names.ts";
 import type { NameResolver } from "../../../shared/display-name.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
 import { type News, narasIn, sentenceOf } from "../../features/scene/scenes.ts";
 
-type VillageTexts = Catalogue["village"];
+type VillageTexts = ViewTexts["village"];
 
 /** Returns whether a name is safe to show, because no user has chosen it. */
 export const isShownName = (name: string): boolean =>

@@ -12,6 +12,7 @@ import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
 import { findSignInSecret } from "./link-code.ts";
 import "./devices.css";
@@ -27,7 +28,7 @@ interface EnterOrShowCodeProps {
  * switches between the two.
  */
 export const EnterOrShowCode = (props: EnterOrShowCodeProps) => {
-  const texts = useTexts("devices").code;
+  const texts = useViewTexts("devices").code;
   const [isEntering, setEntering] = createSignal(props.initial === "enter");
   return (
     <>
@@ -56,7 +57,7 @@ interface ShownCodeProps {
 
 /** Shows a link code or a recovery link as a QR code, and as text for devices without a camera. */
 export const ShownCode = (props: ShownCodeProps) => {
-  const texts = useTexts("devices");
+  const texts = useViewTexts("devices");
   return (
     <figure class="link-code">
       <Show when={props.scanned}>
@@ -90,7 +91,7 @@ export const LoopbackNotice = () => {
   const { lacks } = usePage().client;
   const command = (): string =>
     lacks("mailboxes") ? "npm start -- relay --lan" : "npm start -- --lan";
-  const texts = useTexts("devices").add;
+  const texts = useViewTexts("devices").add;
   return (
     <p class="notice">
       {texts.onlyThisComputer(location.host)}{" "}
@@ -109,7 +110,8 @@ interface CodeFormProps {
 
 /** A form in which the user enters or scans the code that the other device shows. */
 export const CodeForm = (props: CodeFormProps) => {
-  const texts = useTexts("devices");
+  const texts = useViewTexts("devices");
+  const errors = useTexts("linkErrors");
   const [typed, setTyped] = createSignal("");
   const [isScanning, setScanning] = createSignal(false);
   const parse = (text: string): string | undefined => {
@@ -121,7 +123,7 @@ export const CodeForm = (props: CodeFormProps) => {
     event.preventDefault();
     const code = parse(typed());
     if (code !== undefined) props.onCode(code);
-    else props.feedback.show(typed().includes("/") ? texts.errors.badLink : texts.code.invalid);
+    else props.feedback.show(typed().includes("/") ? errors.badLink : texts.code.invalid);
   };
   const useScanned = (code: string): void => {
     setScanning(false);
@@ -177,7 +179,7 @@ const scanIntervalMs = 150;
 
 /** Reads the QR code of the other device with the camera. */
 const CodeScanner = (props: CodeScannerProps) => {
-  const texts = useTexts("devices");
+  const texts = useViewTexts("devices");
   let video!: HTMLVideoElement;
   let stream: MediaStream | undefined;
   let isOpen = true;

@@ -115,7 +115,7 @@ const inGroups = (code: string): string => code.replace(/(.{3})(?=.)/g, "$1 ");
 export type UnwrappedNara = CommandResults["unwrapSoul"];
 interface Page {
   readonly client: Pick<NaraClient, "request">;
-  readonly catalogue: Pick<VillageCatalogue, "devices">;
+  readonly catalogue: Pick<VillageCatalogue, "linkErrors">;
 }
 
 export const pollIntervalMs = 1500;
@@ -187,7 +187,7 @@ const unwrap = (page: Page, key: string, response: TextResponse | undefined) =>
     : errorOf(page, response);
 
 function errorOf({ catalogue }: Page, response: TextResponse | undefined): ShownResult<never> {
-  const { errors } = catalogue.devices;
+  const errors = catalogue.linkErrors;
   const byStatus: Record<number, string> = {
     409: errors.codeUsed,
     410: response?.text === erasedMarker ? errors.erased : errors.notFound,

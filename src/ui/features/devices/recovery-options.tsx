@@ -21,6 +21,7 @@ import {
 import { fetchOperatorInfo, findMainOrigin } from "../../connection/operator-info.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { linkWithSecret } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, isOnLoopback, LoopbackNotice, ShownCode } from "./codes.tsx";
 import { isCodeSpent, newLinkCode, pollIntervalMs, sendSoul, withdrawCode } from "./link-code.ts";
@@ -66,7 +67,8 @@ export async function createRecoveryLink(
  */
 export const RecoveryOptions = () => {
   const { client, names } = usePage();
-  const { recovery: texts, errors } = useTexts("devices");
+  const { recovery: texts } = useViewTexts("devices");
+  const errors = useTexts("linkErrors");
   const feedback = createFeedback();
   const [hasPasskeySupport] = createResource(canUsePasskeys);
   const [link, setLink] = createSignal<string>();
@@ -127,7 +129,7 @@ export const RecoverySheet = () => (
 // Level 3, §10.1.4). The server never verifies an assertion, so the challenges are arbitrary, and
 // only the domain of the credential is stored.
 
-type DeviceErrorTexts = Catalogue["devices"]["errors"];
+type DeviceErrorTexts = Catalogue["linkErrors"];
 
 const extensions = {
   prf: { eval: { first: new TextEncoder().encode("nara:recovery-passkey:v1") } },
@@ -214,7 +216,8 @@ const codeTtlMs = 5 * 60_000;
  */
 export const AddDevice = () => {
   const page = usePage();
-  const { add: texts, errors } = useTexts("devices");
+  const { add: texts } = useViewTexts("devices");
+  const errors = useTexts("linkErrors");
   const [code, setCode] = createSignal<{ readonly text: string; readonly link: URL }>();
   const [isSynced, setSynced] = createSignal(true);
   const shown = createFeedback();

@@ -14,6 +14,7 @@ import { isCutOff } from "../../connection/connection-status.ts";
 import { createProfileSubject } from "../../contacts/profile-subject.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import {
   badgeSnippets,
   type EmbedLook,
@@ -34,7 +35,7 @@ const looksOf: Readonly<Record<EmbedKind, readonly EmbedLook[]>> = {
 /** @param props.subject a nara's name. It comes from the URL, so it can be any text. */
 export const EmbedSheet = (props: { readonly subject: string }) => {
   const { client } = usePage();
-  const texts = useTexts("embedding");
+  const texts = useViewTexts("embedding");
   return (
     <Dialog id="embed" class="embed-sheet" title={useTexts("titles").views.embed()}>
       <Show when={!client.lacks("embeds")} fallback={<p>{texts.notOffered}</p>}>
@@ -46,7 +47,7 @@ export const EmbedSheet = (props: { readonly subject: string }) => {
 
 /** A snippet must name the key, which only the server may know. */
 const Subject = (props: { readonly subject: string }) => {
-  const texts = useTexts("embedding");
+  const texts = useViewTexts("embedding");
   const nara = createProfileSubject(() => props.subject);
   const missing = (): string => {
     if (!isValidPeerName(nara.name())) return texts.notAName;
@@ -71,7 +72,7 @@ const Choice = (props: {
   readonly isPerson: boolean;
 }) => {
   const { client, names } = usePage();
-  const texts = useTexts("embedding");
+  const texts = useViewTexts("embedding");
   const [kind, setKind] = createSignal<EmbedKind>("nara");
   const [chosenLook, setLook] = createSignal<EmbedLook>("landscape");
   const look = (): EmbedLook => (looksOf[kind()].includes(chosenLook()) ? chosenLook() : "bare");
@@ -136,7 +137,7 @@ const Preview = (props: {
   readonly kind: EmbedKind;
   readonly isTransparent: boolean;
 }) => {
-  const texts = useTexts("embedding");
+  const texts = useViewTexts("embedding");
   // `innerHTML` runs no script. In the head, the script adds no village of its own.
   if (customElements.get("nara-embed") === undefined)
     document.head.append(Object.assign(document.createElement("script"), { src: "/embed.js" }));

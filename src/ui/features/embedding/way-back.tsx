@@ -13,7 +13,7 @@ import { LinkButton } from "../../navigation/navigation.tsx";
 /** @param props.query that of the link with which the nara was kept */
 export const WayBack = (props: { readonly query: string }) => {
   const { client, names } = usePage();
-  const { adoption: texts } = useTexts("devices");
+  const texts = useTexts("adoption");
   const friendship = useTexts("friendship");
   const feedback = createFeedback();
   const { origin, host: name, key } = websiteIn(props.query);

@@ -19,6 +19,7 @@ import { subjectOf } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, LinkButton, useViews } from "../../navigation/navigation.tsx";
 import { isOnLoopback, LoopbackNotice, QrCode } from "../devices/codes.tsx";
 import { CardName } from "./requests.tsx";
@@ -44,7 +45,7 @@ export const Invite = () => {
   const dates = useTexts("dates");
   const feedback = createFeedback();
   const lacksNickname = client.view.preferences.nickname === "";
-  const settings = useTexts("settings");
+  const settings = useViewTexts("settings");
   const naming = createSettingChanges();
   const [nickname, setNickname] = createSignal("");
   const nicknameError = useNicknameError(nickname);
@@ -235,7 +236,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
   const texts = useTexts("inviting");
   const { replace } = useViews();
   const feedback = createFeedback();
-  const settings = useTexts("settings");
+  const settings = useViewTexts("settings");
   const naming = createSettingChanges();
   const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");

@@ -82,7 +82,7 @@ export const SignInNotice = () => {
   const { client, flags, names, now, lastSignIn, pageStorage } = usePage();
   const { view } = client;
   const [anySignIn, setSignIn] = lastSignIn;
-  const { signedIn } = useTexts("devices");
+  const signedIn = useTexts("signedIn");
   const texts = useTexts("notices");
   const signIn = () =>
     anySignIn()?.naraId === view.me.id && !view.ownName.refusal ? anySignIn() : undefined;
@@ -176,7 +176,7 @@ export const FailureNotices = () => {
           <Show when={syncWarning()} keyed>
             {(state) => catalogue.sync.states[state]}
           </Show>{" "}
-          <Link view="settings">{catalogue.settings.title}</Link>
+          <Link view="settings">{catalogue.titles.views.settings()}</Link>
         </p>
       </InNoticeSlot>
     </>

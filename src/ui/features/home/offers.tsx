@@ -80,7 +80,7 @@ export const NotificationOffer = () => {
 export const RecoveryOffer = () => {
   const { client } = usePage();
   const { view } = client;
-  const texts = useTexts("devices").offer;
+  const texts = useTexts("recoveryOffer");
   const { open } = useViews();
   const [isLaterDay] = createResource(async () => {
     const visit = await client.request("readLastVisit", []);
@@ -131,7 +131,7 @@ const isNamePromptOpen = ({ client, flags }: PageContext): boolean =>
 export const NamePrompt = () => {
   const page = usePage();
   const texts = useTexts("birth").namePrompt;
-  const { signIn } = useTexts("devices");
+  const hasNara = useTexts("hasNara");
   const feedback = createFeedback();
   const close = () => page.flags.set("name-asked", true);
   // Persist that the question is closed, so that it does not reappear after a reload or when the
@@ -188,7 +188,7 @@ export const NamePrompt = () => {
       <Show when={offersSignIn() && !page.lastSignIn[0]()}>
         <p class="sign-in-offer">
           <Link view="signIn" class="link">
-            {signIn.title}
+            {hasNara}
           </Link>
         </p>
       </Show>

@@ -18,6 +18,7 @@ import { EmbedLink, ShareNara } from "../../components/share.tsx";
 import { fetchOperatorInfo } from "../../connection/operator-info.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
 import { HowToInstall } from "../home/offers.tsx";
 import "./me.css";
@@ -33,7 +34,7 @@ const icons = {
 
 export const Me = () => {
   const { client, installer } = usePage();
-  const texts = useTexts("me");
+  const texts = useViewTexts("me");
   const common = useTexts("common");
   const { me } = client.view;
   const open = useView();
@@ -88,7 +89,7 @@ export const Me = () => {
 /** The help dialog, which explains the app to newcomers. */
 export const About = () => {
   const { offers, lacks } = usePage().client;
-  const texts = useTexts("about");
+  const texts = useViewTexts("about");
   const { origin, neighbours, privacy, memory } = texts;
   return (
     <Dialog id="about" title={useTexts("titles").views.about()}>
@@ -153,7 +154,7 @@ export const About = () => {
         <p class="help">{texts.cannotInstall}</p>
       </Show>
       <Link view="signIn" class="link">
-        {useTexts("devices").signIn.title}
+        {useViewTexts("devices").signIn.title}
       </Link>
     </Dialog>
   );

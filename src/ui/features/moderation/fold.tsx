@@ -6,7 +6,7 @@ import { type Accessor, createSignal, Show } from "solid-js";
 import type { ActivityOf } from "../../../app/activity/activity.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { FlagLink } from "./moderation.tsx";
+import { FlagLink } from "./report-links.tsx";
 
 export type Fold = ReturnType<typeof createFold>;
 

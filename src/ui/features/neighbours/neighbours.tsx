@@ -21,6 +21,7 @@ import { findFriend, relationTo, subjectOf } from "../../contacts/friend-names.t
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { dayOf } from "../../context/time.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { matchesSearch } from "../../naras/names.ts";
 import { sortNeighbours } from "../../naras/neighbour-list.ts";
 import { countPeople, listPeople, rolesIn } from "../../naras/people.ts";
@@ -48,7 +49,7 @@ const fadedNoticeDays = 7;
 export const Neighbours = () => {
   const { client, keys, names, now } = usePage();
   const { view } = client;
-  const texts = useTexts("neighbours");
+  const texts = useViewTexts("neighbours");
   const { busy } = useTexts("notices");
   const { friends } = useTexts("friendship");
   const [words, setWords] = createSignal("");
@@ -163,7 +164,7 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => (
 
 const Card = (props: { readonly neighbour: NeighbourView }) => {
   const { client, keys } = usePage();
-  const texts = useTexts("neighbours");
+  const texts = useViewTexts("neighbours");
   const open = useView();
   const friend = () => keys().friendWith(props.neighbour.publicKey);
   const online = () => shownOnline(props.neighbour, client.view);
@@ -188,7 +189,7 @@ const Card = (props: { readonly neighbour: NeighbourView }) => {
 /** Says when a neighbour that is away was last seen, if that is known. */
 export const LastSeen = (props: { readonly neighbour: NeighbourView }) => {
   const { now } = usePage();
-  const { lastSeen } = useTexts("neighbours");
+  const { lastSeen } = useViewTexts("neighbours");
   const { timeAgo } = useTexts("common");
   const atMs = () => props.neighbour.online !== "ONLINE" && props.neighbour.lastSeenAtMs;
   return (

@@ -15,8 +15,10 @@ import { relationTo, subjectOf, useFriendName } from "../../contacts/friend-name
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { minutesUntil } from "../../context/time.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { Link } from "../../navigation/navigation.tsx";
-import { AbuseReportProfileLink, BlockButton } from "../moderation/moderation.tsx";
+import { BlockButton } from "../moderation/moderation.tsx";
+import { AbuseReportProfileLink } from "../moderation/report-links.tsx";
 
 interface NeighbourActionsProps {
   readonly name: string;
@@ -30,7 +32,7 @@ interface NeighbourActionsProps {
 /** The actions for a neighbour that is not a friend: wave and tease, and play while it is awake. */
 export const NeighbourActions = (props: NeighbourActionsProps) => {
   const { client, names, now } = usePage();
-  const texts = useTexts("profile");
+  const texts = useViewTexts("profile");
   const { feedback, toNeighbour } = createGestureSender();
   const send = async (type: GestureType): Promise<void> => {
     if ((await toNeighbour(type, props.name))?.isStored) props.onReceived();
@@ -84,7 +86,7 @@ interface FriendActionsProps {
 export const FriendActions = (props: FriendActionsProps) => {
   const friendName = useFriendName();
   const texts = useTexts("friendship");
-  const profile = useTexts("profile");
+  const profile = useViewTexts("profile");
   const { turnNotes } = useTexts("games");
   const { feedback, toFriend } = createGestureSender();
   const shownName = (): ShownName => friendName(props.friend);

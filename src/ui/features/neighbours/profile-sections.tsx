@@ -14,6 +14,7 @@ import { markMailRead } from "../../contacts/read-marks.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { buildLadder } from "../../naras/clout-ladder.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { Stories, unreadMailOf, useStories } from "../home/diary.tsx";
@@ -44,6 +45,7 @@ export const AuraAndClout = (props: {
   const { client, catalogue, names } = usePage();
   const { name, appearance, isKnown, livesElsewhere } = props.subject;
   const points = () => props.life?.points;
+  const lifeTexts = useViewTexts("life");
   const place = createMemo(() => {
     const scores = props.life?.scores;
     const ladder = scores && buildLadder(client.view, names.kindOf, scores);
@@ -60,7 +62,7 @@ export const AuraAndClout = (props: {
           </p>
           <Show when={isKnown() && !livesElsewhere()}>
             <Link view="clout" class="fact">
-              <span class="fact-label">{catalogue.life.clout}</span>{" "}
+              <span class="fact-label">{lifeTexts.clout}</span>{" "}
               <span class="fact-value">
                 <Show
                   when={points() !== undefined}
@@ -69,7 +71,7 @@ export const AuraAndClout = (props: {
                   {formatPoints(points() ?? 0)}
                 </Show>
               </span>{" "}
-              <Show when={place()}>{(rank) => <small>{catalogue.life.place(rank())}</small>}</Show>
+              <Show when={place()}>{(rank) => <small>{lifeTexts.place(rank())}</small>}</Show>
             </Link>
           </Show>
         </div>
@@ -116,7 +118,7 @@ export const Lately = (props: {
   readonly teases: readonly Activity[] | undefined;
 }) => {
   const { view } = usePage().client;
-  const { lately } = useTexts("profile");
+  const { lately } = useViewTexts("profile");
   const stories = useStories(() => {
     const recent = view.activities.filter((item) => namesOf(item).includes(props.name));
     const older = props.teases?.filter(({ id }) => !recent.some((item) => item.id === id));
@@ -152,7 +154,7 @@ export const NeighbourHistory = (props: {
 }) => {
   const { client, now } = usePage();
   const { view } = client;
-  const texts = useTexts("profile");
+  const texts = useViewTexts("profile");
   const relationship = createQuery("describeRelationship", () => [props.name], {
     refetchOn: () => view.activities.findLast(({ isMine }) => isMine)?.id,
     pollIntervalMs,
@@ -191,7 +193,7 @@ export const FriendHistory = (props: { readonly friend: FriendView }) => {
 };
 
 const SharedFacts = (props: { readonly lines: readonly string[] }) => (
-  <Section title={useTexts("profile").youTwo}>
+  <Section title={useViewTexts("profile").youTwo}>
     <ul class="life-facts">
       <For each={props.lines}>{(line) => <li>{line}</li>}</For>
     </ul>
@@ -199,7 +201,7 @@ const SharedFacts = (props: { readonly lines: readonly string[] }) => (
 );
 
 export const LifeFacts = (props: { readonly life: LifeDescription }) => {
-  const texts = useTexts("life");
+  const texts = useViewTexts("life");
   const friend = (name: string) => (
     <Link view="nara" subject={name}>
       <NaraName name={name} />

@@ -18,6 +18,7 @@ import { isServerBusy, shownOnline } from "../../connection/connection-status.ts
 import { createProfileSubject, type ProfileSubject } from "../../contacts/profile-subject.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { BlockedSheet, DeletedNotice } from "../moderation/moderation.tsx";
@@ -43,7 +44,7 @@ import "./neighbours.css";
 /** @param props.subject the route parameter: a name, a friend's key, or arbitrary text */
 export const Profile = (props: { readonly subject: string }) => {
   const subject = createProfileSubject(() => props.subject);
-  const texts = useTexts("profile");
+  const texts = useViewTexts("profile");
   const address = useLocation();
   /** A website's link names a key, and its name may have passed to another nara since. */
   const isOther = (): boolean => {
@@ -64,7 +65,7 @@ export const Profile = (props: { readonly subject: string }) => {
 
 const ProfileDialog = ({ subject }: { readonly subject: ProfileSubject }) => {
   const { creatures, flags } = usePage();
-  const texts = useTexts("profile");
+  const texts = useViewTexts("profile");
   const { name, friend, neighbour, isMe, isKnown, lacksAppearance, withKey, relation } = subject;
   const life = createLifeQuery(name);
   let portrait!: HTMLDivElement;
@@ -116,9 +117,9 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
     props.subject;
   const { client, names, now } = usePage();
   const { view } = client;
-  const texts = useTexts("profile");
+  const texts = useViewTexts("profile");
   const common = useTexts("common");
-  const { interests } = useTexts("neighbours");
+  const { interests } = useViewTexts("neighbours");
   const friendship = useTexts("friendship");
   const { busy } = useTexts("notices");
   const kindInWords = (): string => {
@@ -205,7 +206,7 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
  */
 const Interactions = (props: { readonly subject: ProfileSubject; pat(): void }) => {
   const { name, friend, neighbour, requests, isPerson, isAwake, withKey, relation } = props.subject;
-  const texts = useTexts("profile");
+  const texts = useViewTexts("profile");
   return (
     <>
       <Requests requests={requests()} />

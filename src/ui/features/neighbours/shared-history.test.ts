@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { compareHands } from "../../../app/base/hands.ts";
 import { createGameItem, createPostcardItem } from "../../../app/view/album-items.ts";
-import { profile as texts } from "../../../locales/en/neighbours.ts";
-import { profile as spanish } from "../../../locales/es/neighbours.ts";
+import { profile as texts } from "../../../locales/en/views/neighbours.ts";
+import { profile as spanish } from "../../../locales/es/views/neighbours.ts";
 import { sampleView } from "../../testing/sample-view.ts";
 import { describeSharedHistory } from "./shared-history.ts";
 

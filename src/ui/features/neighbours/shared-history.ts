@@ -2,7 +2,7 @@
 
 import { type AlbumItem, playedGameOf } from "../../../app/view/album-items.ts";
 import type { RelationshipView, Score } from "../../../app/view/view.ts";
-import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { ViewTexts } from "../../../locales/catalogue.ts";
 
 /**
  * Returns one sentence for each fact about the shared history. Both sources are incomplete: the
@@ -12,7 +12,7 @@ import type { Catalogue } from "../../../locales/catalogue.ts";
  * @param items the album items of the user's nara
  */
 export function describeSharedHistory(
-  texts: Catalogue["profile"],
+  texts: ViewTexts["profile"],
   name: string,
   { sinceMs, teases, postcardsPassedOn, opinionOfMe }: RelationshipView,
   items: readonly AlbumItem[],

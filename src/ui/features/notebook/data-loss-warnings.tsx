@@ -1,7 +1,9 @@
 /** Warnings that an action would lose user data. */
+
 import { Show } from "solid-js";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { wouldLoseText } from "./note-status.ts";
 
 /**
@@ -11,7 +13,7 @@ import { wouldLoseText } from "./note-status.ts";
 export const NoteLossWarning = () => {
   const page = usePage();
   const [draft] = page.noteDraft;
-  const texts = useTexts("notebook");
+  const texts = useViewTexts("notebook");
   return (
     <Show when={wouldLoseText(page)}>
       <p class="notice">{draft() ? texts.draftWarning : texts.safety.notBackedUp}</p>
@@ -44,7 +46,7 @@ export const FriendsStayWarning = () => {
  */
 export const UnsavedText = () => {
   const [draft] = usePage().noteDraft;
-  const texts = useTexts("notebook");
+  const texts = useViewTexts("notebook");
   return (
     <Show when={draft()?.text}>
       {(text) => (

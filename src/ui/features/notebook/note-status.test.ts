@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { notebook as texts } from "../../../locales/en/settings.ts";
+import { notebook as texts } from "../../../locales/en/views/settings.ts";
 import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
 
 const stashed = (count: number, savedAtMs = 1) => ({

@@ -5,7 +5,7 @@
 
 import { createEffect, createMemo, on } from "solid-js";
 import type { StashView } from "../../../app/view/view.ts";
-import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { ViewTexts } from "../../../locales/catalogue.ts";
 import { listen } from "../../base/scoped.ts";
 import type { NoteDraft, PageContext } from "../../context/page-context.ts";
 
@@ -13,7 +13,7 @@ type NoteState = Pick<StashView, "savedAtMs" | "isSearching" | "confidants" | "w
 
 /** Returns a sentence that says where the note is stored, and by how many confidants. */
 export function noteSafety(
-  { safety }: Catalogue["notebook"],
+  { safety }: ViewTexts["notebook"],
   { savedAtMs, isSearching, confidants, wanted }: NoteState,
   { isOffline, isOnDevice }: { readonly isOffline: boolean; readonly isOnDevice: boolean },
 ): string {
@@ -28,7 +28,7 @@ export function noteSafety(
 
 /** Like `noteSafety`, for a deployment without a mesh, on which a nara has no confidants. */
 export function localNoteSafety(
-  { safety }: Catalogue["notebook"],
+  { safety }: ViewTexts["notebook"],
   { savedAtMs }: NoteState,
   isOnDevice: boolean,
 ): string {

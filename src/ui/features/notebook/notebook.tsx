@@ -12,6 +12,7 @@ import { NaraName } from "../../components/nara-name.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import {
   excessBytes,
   isNoteInDanger,
@@ -23,7 +24,7 @@ import "./notebook.css";
 
 export const Notebook = () => {
   const { client, noteDraft } = usePage();
-  const texts = useTexts("notebook");
+  const texts = useViewTexts("notebook");
   const common = useTexts("common");
   const stash = client.view.stash;
   const [draft, setDraft] = noteDraft;

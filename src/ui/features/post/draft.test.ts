@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { postcards as postcardTexts } from "../../../locales/en/post.ts";
+import { postcards as postcardTexts } from "../../../locales/en/views/post.ts";
 import { postcardLimit } from "../../../worker/protocol.ts";
 import { messageError, sharedText } from "./draft.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { type Accessor, createSignal, onCleanup } from "solid-js";
-import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { ViewTexts } from "../../../locales/catalogue.ts";
 import {
   charactersOf,
   cleanText,
@@ -26,7 +26,7 @@ export const excessOf = (message: string): number =>
 
 /** Validates a message. Returns a localised error, or undefined if the message can be sent. */
 export const messageError = (
-  texts: Catalogue["postcards"],
+  texts: ViewTexts["postcards"],
   message: string,
 ): string | undefined => {
   if (isBlank(cleanText(message))) return texts.emptyMessage;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { firstCharacter } from "../../../app/activity/journeys.ts";
 import { common, common as commonTexts } from "../../../locales/en/common.ts";
-import { postcards as postcardTexts } from "../../../locales/en/post.ts";
+import { postcards as postcardTexts } from "../../../locales/en/views/post.ts";
 import { asShownName } from "../../../shared/display-name.ts";
 import {
   journeySummary,

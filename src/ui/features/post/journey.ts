@@ -7,7 +7,7 @@
 import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
 import { findRepliedCardId } from "../../../app/activity/journeys.ts";
 import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../app/view/view.ts";
-import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { Catalogue, ViewTexts } from "../../../locales/catalogue.ts";
 import type { ShownText } from "../../../locales/phrase.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
 import type { NameResolver } from "../../../shared/display-name.ts";
@@ -18,7 +18,7 @@ import type { NameResolver } from "../../../shared/display-name.ts";
  * @param since the formatted time since the postcard was sent.
  */
 export const travelStatus = (
-  texts: Catalogue["postcards"],
+  texts: ViewTexts["postcards"],
   { takenBy, seenBy, isLost }: PendingPostcard,
   since: string,
   shownName: NameResolver,
@@ -33,7 +33,7 @@ export const travelStatus = (
  * means unknown.
  */
 export const journeySummary = (
-  texts: Catalogue["postcards"],
+  texts: ViewTexts["postcards"],
   { hops, sentAtMs, homeAtMs }: CompletedPostcard,
 ): string => texts.journey(hops.length, sentAtMs === 0 ? undefined : homeAtMs - sentAtMs);
 

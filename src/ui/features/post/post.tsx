@@ -2,6 +2,7 @@
  * The Post page, with the inbox of letters, the form for a new postcard, and the lists of pending,
  * returned and forwarded postcards. This module also has the dialog for a single postcard.
  */
+
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show } from "solid-js";
 import { albumItemsOf, postcardOf, returnedCards } from "../../../app/view/album-items.ts";
@@ -16,6 +17,7 @@ import { Prose } from "../../components/nara-name.tsx";
 import { subjectOf, useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
 import { useAlbum } from "./album-items.ts";
 import { travelStatus } from "./journey.ts";
@@ -59,7 +61,7 @@ export const Post = () => {
 
 const Postcards = () => {
   const { client, names, now } = usePage();
-  const texts = useTexts("postcards");
+  const texts = useViewTexts("postcards");
   const cards = () => client.view.postcards;
   /** Whether the server meets outside naras, which this nara cannot call without a public address. */
   const isCutOffFromOutside = (): boolean => {
@@ -162,7 +164,7 @@ const Postcards = () => {
  */
 export const Postcard = (props: { readonly id: string }) => {
   const { view } = usePage().client;
-  const texts = useTexts("postcards");
+  const texts = useViewTexts("postcards");
   const album = useAlbum(() => ({ kinds: ["postcard"] }));
   const hasId = ({ id }: { readonly id: string }): boolean => id === props.id;
   const returned = createMemo(() => returnedCards(album.items(), view.postcards.home).find(hasId));
@@ -191,7 +193,7 @@ export const Postcard = (props: { readonly id: string }) => {
 
 const OutboxEntry = (props: { readonly postcard: QueuedPostcard }) => {
   const { client } = usePage();
-  const texts = useTexts("postcards");
+  const texts = useViewTexts("postcards");
   const errors = useTexts("errors");
   const feedback = createFeedback();
   const { message } = props.postcard;
@@ -237,7 +239,7 @@ const OutboxEntry = (props: { readonly postcard: QueuedPostcard }) => {
 
 const UnderWay = (props: { readonly card: PendingPostcard }) => {
   const { names, now } = usePage();
-  const texts = useTexts("postcards");
+  const texts = useViewTexts("postcards");
   const { duration } = useTexts("common");
   return (
     <Traveller message={props.card.message}>

@@ -21,10 +21,11 @@ import { NaraName } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { shortened } from "../../naras/names.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { createFold, FoldedText } from "../moderation/fold.tsx";
-import { FlagLink } from "../moderation/moderation.tsx";
+import { FlagLink } from "../moderation/report-links.tsx";
 import { useNextCreditMs } from "./album-items.ts";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 import { journeySummary, listStampReplies, postmarkName, sinceLastHop } from "./journey.ts";
@@ -50,7 +51,7 @@ const maxPostmarks = 10;
 /** Renders a returned postcard in the colours of the user's nara, with a postmark for each hop. */
 export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
   const { client, now } = usePage();
-  const texts = useTexts("postcards");
+  const texts = useViewTexts("postcards");
   const common = useTexts("common");
   const { timeWithSeconds } = useTexts("dates");
   const auraOf = (name: string): Aura | undefined =>
@@ -188,7 +189,7 @@ const Postmark = (props: PostmarkProps) => {
  */
 export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
   const { now } = usePage();
-  const texts = useTexts("postcards");
+  const texts = useViewTexts("postcards");
   const { timeAgo } = useTexts("common");
   const feedback = createFeedback();
   const replyWithStamp = async (stamp: (typeof stamps)[number]): Promise<void> => {
@@ -261,7 +262,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
 /** The form to write a postcard. It looks like the front of a postcard. */
 export const PostcardForm = () => {
   const { client, names, postcardDraft } = usePage();
-  const texts = useTexts("postcards");
+  const texts = useViewTexts("postcards");
   const dates = useTexts("dates");
   const nextCreditMs = useNextCreditMs();
   const { replace } = useViews();

@@ -4,6 +4,7 @@
  * becomes due when the user has met any resident on a certain number of days, and comes with one
  * part of the character's story (docs/explanation/interface.md).
  */
+
 import { createMemo, createSignal, For, Show } from "solid-js";
 import type { CharacterId } from "../../../app/base/characters.ts";
 import type { CharacterView, StoryPart } from "../../../app/services/dreams/presents.ts";
@@ -12,6 +13,7 @@ import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { PresentPicture } from "./present-pictures.tsx";
 import "./presents.css";
 
@@ -130,7 +132,7 @@ export const CharacterStory = (props: WithStories & { readonly character: Charac
  */
 export const PresentSlots = (props: WithStories) => {
   const { view, lacks } = usePage().client;
-  const { collected } = usePage().catalogue.album;
+  const { collected } = useViewTexts("album");
   const { presents, stories } = props.texts;
   const slots = createMemo(() =>
     view.presents.characters

@@ -34,14 +34,14 @@ import { createStage, type Stage, type StageOptions } from "./stage.ts";
 import "./things.css";
 
 /** The part of the page context that both the app and a website's iframe have. */
-export interface ScenePage
+export interface ScenePage<Texts = VillageCatalogue>
   extends Pick<PageContext, "creatures" | "names" | "now" | "recentLines" | "reducedMotion"> {
   readonly client: NaraClient<GuestView>;
-  readonly catalogue: VillageCatalogue;
+  readonly catalogue: Texts;
 }
 
 export interface ScenePlayerOptions {
-  readonly page: ScenePage;
+  readonly page: ScenePage<Pick<VillageCatalogue, "jokes" | "scene">>;
   /** Returns all activities, oldest first. Reactive. */
   activities(): readonly Activity[];
   /** Returns when the user came back to the page after a long absence, if they did. */

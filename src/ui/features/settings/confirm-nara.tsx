@@ -14,6 +14,7 @@ import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { type SignInSource, usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { subscribeToNara } from "../../navigation/embedding.ts";
 import { websiteIn } from "../../navigation/keep-link.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
@@ -40,7 +41,8 @@ interface ConfirmNaraProps {
 export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps) => {
   const page = usePage();
   const { client, flags, names, pageStorage } = page;
-  const { found: texts, adoption } = useTexts("devices");
+  const { found: texts } = useViewTexts("devices");
+  const adoption = useTexts("adoption");
   const backup = useTexts("backup");
   const [, setLastSignIn] = page.lastSignIn;
   const feedback = createFeedback();

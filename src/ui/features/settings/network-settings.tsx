@@ -22,14 +22,16 @@ import { CopyButton } from "../../components/share.tsx";
 import { offlineText } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { countImportRejections, recoveryText, webApiUrl } from "./network-status.ts";
 import "./network-settings.css";
 import { errorText } from "../../../nara/base/failure.ts";
 
 /** @param props.isRequested whether the URL asks for this section, which is otherwise collapsed */
 export const NetworkSettings = (props: { readonly isRequested: boolean }) => {
-  const { client, catalogue } = usePage();
-  const { settings, drops } = catalogue;
+  const { client } = usePage();
+  const settings = useViewTexts("settings");
+  const drops = useViewTexts("drops");
   let section!: HTMLDivElement;
   // Wait for a frame, because the dialog opens only after its content has mounted.
   createEffect(() => props.isRequested && requestAnimationFrame(() => section.scrollIntoView()));
@@ -61,7 +63,8 @@ export const NetworkSettings = (props: { readonly isRequested: boolean }) => {
  */
 const Plaza = () => {
   const { client, now, catalogue, proxyProblem } = usePage();
-  const { plaza: texts, common, notices } = catalogue;
+  const { common, notices } = catalogue;
+  const texts = useViewTexts("plaza");
   const { feedback, change } = createSettingChanges();
   const [url, setUrl] = createSignal(client.settings().plazaUrl);
   const state = (): string => {
@@ -102,7 +105,8 @@ const Plaza = () => {
 
 const Mesh = () => {
   const { client, now, catalogue } = usePage();
-  const { mesh: texts, common, recovery } = catalogue;
+  const { common } = catalogue;
+  const [texts, recovery] = [useViewTexts("mesh"), useViewTexts("recovery")];
   const { feedback, change } = createSettingChanges();
   const { mesh } = client.view;
   const state = (): keyof typeof texts.states | undefined =>
@@ -150,7 +154,7 @@ const Mesh = () => {
 
 /** Lists what the relay knows about its connections to the broker and to outside naras. */
 const RoundTrips = (props: { readonly relay: RelayStatus }) => {
-  const texts = useTexts("mesh");
+  const texts = useViewTexts("mesh");
   return (
     <>
       <Show when={props.relay.broker}>
@@ -166,7 +170,7 @@ const RoundTrips = (props: { readonly relay: RelayStatus }) => {
 
 const Privacy = () => {
   const { client } = usePage();
-  const texts = useTexts("privacy");
+  const texts = useViewTexts("privacy");
   const { feedback, change, setPreferences } = createSettingChanges();
   const { mesh } = client.view;
   return (
@@ -203,7 +207,7 @@ const Privacy = () => {
 
 const Ledger = () => {
   const { client } = usePage();
-  const texts = useTexts("memory");
+  const texts = useViewTexts("memory");
   const { memory } = client.view;
   const { feedback, change } = createSettingChanges();
   const choose = (changes: Partial<MemoryChoice>) =>
@@ -243,7 +247,7 @@ const Ledger = () => {
 
 const EventsFile = () => {
   const { client } = usePage();
-  const texts = useTexts("memory").file;
+  const texts = useViewTexts("memory").file;
   const [imported, setImported] = createSignal<CommandResults["importEvents"]>();
   const feedback = createFeedback();
   const exportFile = async (): Promise<void> => {
@@ -297,7 +301,7 @@ const EventsFile = () => {
  * chooses to reveal it.
  */
 const Soul = () => {
-  const texts = useTexts("settings").soul;
+  const texts = useViewTexts("settings").soul;
   const [soul, setSoul] = createSignal<string>();
   const feedback = createFeedback();
   const toggle = async (): Promise<void> => {
@@ -352,7 +356,7 @@ const Fact = (props: ParentProps<{ readonly name: string }>) => (
 
 /** Shows the number of dropped messages or events for each reason, or nothing if there are none. */
 const DropTable = (props: { readonly drops: readonly DropCount[] }) => {
-  const { drops: texts, common } = usePage().catalogue;
+  const [texts, common] = [useViewTexts("drops"), useTexts("common")];
   return (
     <Show when={props.drops.length > 0}>
       <table aria-label={texts.title}>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recovery as recoveryTexts } from "../../../locales/en/connection.ts";
+import { recovery as recoveryTexts } from "../../../locales/en/views/connection.ts";
 import { countImportRejections, recoveryText, webApiUrl } from "./network-status.ts";
 
 test("shows the progress of fetching missed events, and then the result", () => {

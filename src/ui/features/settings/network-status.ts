@@ -1,6 +1,6 @@
 /** Pure functions that describe the mesh and imports in the network settings. */
 import type { DropCount, MeshView } from "../../../app/view/view.ts";
-import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { ViewTexts } from "../../../locales/catalogue.ts";
 import type { DropReason } from "../../../nara/base/drops.ts";
 import type { RestoreStats } from "../../../nara/sync/dump.ts";
 import { narasPath } from "../../../shared/server-contract.ts";
@@ -10,7 +10,7 @@ import { narasPath } from "../../../shared/server-contract.ts";
  * run yet.
  */
 export function recoveryText(
-  texts: Catalogue["recovery"],
+  texts: ViewTexts["recovery"],
   { recoveryProgress, lastRecovery }: Pick<MeshView, "recoveryProgress" | "lastRecovery">,
 ): string {
   if (recoveryProgress !== null) return texts.progress(recoveryProgress.eventCount);

@@ -9,6 +9,7 @@ import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import {
   fetchReplacedNaras,
   type ReplacedNaraList,
@@ -55,7 +56,7 @@ const Entry = ({
 }: ReplacedNarasProps & { readonly nara: ReplacedNara }) => {
   const page = usePage();
   const texts = useTexts("name");
-  const { erased } = useTexts("devices");
+  const { erased } = useViewTexts("devices");
   const { timeAgo } = useTexts("common");
   const feedback = createFeedback();
   const [isConfirming, setConfirming] = createSignal(false);
@@ -110,7 +111,7 @@ const Entry = ({
 
 /** Names the replaced naras, beside an action that clears the device. */
 export const ReplacedNarasWarning = () => {
-  const { signOut } = useTexts("devices");
+  const { signOut } = useViewTexts("devices");
   const page = usePage();
   const { naras, error } = fetchReplacedNaras(page.client);
   return (

@@ -1,4 +1,5 @@
 /** The Settings dialog. Rarely used actions and technical settings are in collapsed sections. */
+
 import { useSearchParams } from "@solidjs/router";
 import { createEffect, createMemo, createResource, createSignal, For, on, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
@@ -24,6 +25,7 @@ import { blockedName } from "../../contacts/friend-names.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { fetchReplacedNaras } from "../../naras/replaced-nara-list.ts";
 import { useViews } from "../../navigation/navigation.tsx";
 import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
@@ -43,8 +45,8 @@ import { storeLanguage } from "../../browser/page-language.ts";
  */
 export const Settings = () => {
   const page = usePage();
-  const texts = useTexts("settings");
-  const devices = useTexts("devices");
+  const texts = useViewTexts("settings");
+  const devices = useViewTexts("devices");
   const { open } = useViews();
   const [search] = useSearchParams();
   const replaced = fetchReplacedNaras(page.client);
@@ -108,7 +110,8 @@ export const Settings = () => {
 /** On a secondary domain, names the main domain and offers a way to take the nara there. */
 const MainDomain = (props: { readonly origin: string }) => {
   const page = usePage();
-  const { mainDomain: texts, add, offer } = useTexts("devices");
+  const { mainDomain: texts, add } = useViewTexts("devices");
+  const offer = useTexts("recoveryOffer");
   const feedback = createFeedback();
   // The main domain's home page would create a new nara.
   const signInLink = (
@@ -143,7 +146,7 @@ const MainDomain = (props: { readonly origin: string }) => {
 
 const Nickname = () => {
   const { client } = usePage();
-  const texts = useTexts("settings");
+  const texts = useViewTexts("settings");
   const { feedback, setPreferences } = createSettingChanges();
   const saved = createMemo(() => client.view.preferences.nickname);
   const [typed, setTyped] = createSignal(saved());
@@ -182,7 +185,7 @@ const night = { fromMinute: 22 * 60, toMinute: 7 * 60 };
 
 const Preferences = () => {
   const { client } = usePage();
-  const texts = useTexts("settings");
+  const texts = useViewTexts("settings");
   const { feedback, setPreferences } = createSettingChanges();
   const preferences = () => client.view.preferences;
   // The entered hours take precedence until they are saved, so that neither an invalid entry nor
@@ -245,7 +248,7 @@ const Preferences = () => {
 /** The settings that are stored only in this browser, and are not synced. */
 const ThisDevice = () => {
   const { flags, catalogue, pageStorage } = usePage();
-  const texts = useTexts("settings");
+  const texts = useViewTexts("settings");
   const feedback = createFeedback();
   const offered = (["without-eyes", "sound", "vibration"] as const).filter(
     (flag) => flag !== "vibration" || "vibrate" in navigator,

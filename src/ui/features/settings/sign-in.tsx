@@ -18,6 +18,7 @@ import { Dialog } from "../../components/layout.tsx";
 import type { ShownResult } from "../../connection/nara-client.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { readGenuineQuery } from "../../navigation/keep-link.ts";
 import { useViews } from "../../navigation/navigation.tsx";
 import { hasSecretInAddress, isKeepAddress } from "../../navigation/page-address.ts";
@@ -48,7 +49,9 @@ const codeTimeoutMs = 10_000;
 
 export const SignIn = (props: SignInProps) => {
   const page = usePage();
-  const { signIn: texts, adoption, errors } = useTexts("devices");
+  const { signIn: texts } = useViewTexts("devices");
+  const adoption = useTexts("adoption");
+  const errors = useTexts("linkErrors");
   const isAdoptingGuest = isKeepAddress();
   const [found, setFound] = createSignal<SignInCandidate>();
   const [isAwaitingTap, setAwaitingTap] = createSignal(false);
@@ -208,12 +211,12 @@ export const SignIn = (props: SignInProps) => {
 };
 
 export const SignInSheet = () => {
-  const texts = useTexts("devices");
+  const adoption = useTexts("adoption");
   const { open } = useViews();
   return (
     <Dialog
       id="sign-in"
-      title={isKeepAddress() ? texts.adoption.title : useTexts("titles").views.signIn()}
+      title={isKeepAddress() ? adoption.title : useTexts("titles").views.signIn()}
     >
       <SignIn onDone={() => open("home")} />
     </Dialog>

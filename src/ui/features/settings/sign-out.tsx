@@ -12,6 +12,7 @@ import { canSync, countPasskeysHere, type ShownResult } from "../../connection/n
 import { fetchOperatorInfo } from "../../connection/operator-info.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { ShownCode } from "../devices/codes.tsx";
 import { createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
@@ -26,7 +27,9 @@ type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unkno
 export const SignOut = () => {
   const page = usePage();
   const { client } = page;
-  const { signOut: texts, offer, recovery, errors } = useTexts("devices");
+  const { signOut: texts, recovery } = useViewTexts("devices");
+  const offer = useTexts("recoveryOffer");
+  const errors = useTexts("linkErrors");
   const feedback = createFeedback();
   const [isSynced, { refetch }] = createResource(
     async () => (await client.request("syncNow", [])).ok,
@@ -111,7 +114,7 @@ export const SignOut = () => {
 /** Explains what deleting the nara destroys, and erases the nara once the user has confirmed. */
 export const DeleteNara = () => {
   const { client, names } = usePage();
-  const { erase: texts } = useTexts("devices");
+  const { erase: texts } = useViewTexts("devices");
   const feedback = createFeedback();
   const [isConfirmed, setConfirmed] = createSignal(false);
   const name = (): ShownName => names.shownName(client.view.me.name);

@@ -105,7 +105,7 @@ export function useWording() {
     const from = fate.from ? shownName(fate.from) : undefined;
     const sentence = fates[type === "stored" && path === "own" ? "created" : type](nara, from);
     if (type !== "stored")
-      return { sentence, note: describeReason(fate.reason, fate.objection, { texts, catalogue }) };
+      return { sentence, note: describeReason(fate.reason, fate.objection, { texts }) };
     if (path === "own") return { sentence };
     return {
       sentence,

@@ -18,7 +18,7 @@ import type { DroppedItem, LoggedEvent, LogItem } from "./log-items.ts";
 
 export interface LogWording {
   readonly texts: NetworkTexts["log"];
-  readonly catalogue: Pick<Catalogue, "common" | "dates" | "drops" | "events" | "jokes">;
+  readonly catalogue: Pick<Catalogue, "common" | "dates" | "events" | "jokes">;
   readonly names: Pick<NaraNames, "shownName" | "kindOf">;
   /** The nara whose log this is. */
   readonly me: { readonly name: string; readonly personality: Personality };
@@ -132,7 +132,7 @@ export function describeOutcome(item: LogItem, wording: LogWording): ShownText {
   if (item.outcome === "ignored" && item.event === undefined) return texts.unsignedHistory.note;
   if (item.event?.objection)
     return texts.notRemembered(texts.traits[item.event.objection], isOwnAction(item.event));
-  if ("reason" in item) return texts[item.outcome](wording.catalogue.drops.meanings[item.reason]);
+  if ("reason" in item) return texts[item.outcome](texts.dropMeanings[item.reason]);
   if (item.event === undefined) return texts.transports[item.message.transport];
   return isOwnAction(item.event) ? texts.remembered : "";
 }
@@ -154,19 +154,16 @@ function describeGroupOutcome({ items, lead }: Group, wording: LogWording): Show
 export const describeReason = (
   reason: DroppedItem["reason"],
   objection: LoggedEvent["objection"],
-  { texts, catalogue }: Pick<LogWording, "texts" | "catalogue">,
-): string => (objection ? texts.traits[objection] : catalogue.drops.meanings[reason]);
+  { texts }: Pick<LogWording, "texts">,
+): string => (objection ? texts.traits[objection] : texts.dropMeanings[reason]);
 
 /** Explains why a dropped item had no effect. */
-export function explainDrop(
-  item: DroppedItem,
-  { texts, catalogue, names, me }: LogWording,
-): ShownText {
+export function explainDrop(item: DroppedItem, { texts, names, me }: LogWording): ShownText {
   if (item.reason === "unsigned_history") return texts.unsignedHistory.effect;
   const trait = item.event?.objection;
   return trait
     ? texts.effects.filtered(names.shownName(me.name), trait, me.personality[trait])
-    : texts.effects.dropped(catalogue.drops.meanings[item.reason]);
+    : texts.effects.dropped(texts.dropMeanings[item.reason]);
 }
 
 /** Describes how an event first arrived, and how its copies did. */

@@ -18,12 +18,13 @@ interface MapHeaderProps extends ParentProps {
 export const MapHeader = (props: MapHeaderProps) => {
   const { catalogue } = useDisplay();
   const texts = useNetworkTexts("map");
+  const [plaza, mesh] = [useNetworkTexts("plaza"), useNetworkTexts("mesh")];
   const hasMesh = (): boolean => props.view.mesh.error === undefined;
   return (
     <header>
       {props.title}
       <ul class="map-connections">
-        <li data-state={props.view.plaza.state} title={catalogue.plaza.introduction}>
+        <li data-state={props.view.plaza.state} title={plaza.introduction}>
           {texts.plaza[props.view.plaza.state]}
         </li>
         <li
@@ -31,7 +32,7 @@ export const MapHeader = (props: MapHeaderProps) => {
           title={
             props.view.mesh.error
               ? errorText(catalogue.connectionErrors, props.view.mesh.error)
-              : catalogue.mesh.introduction
+              : mesh.introduction
           }
         >
           {hasMesh() ? texts.mesh(props.view.mesh.peers) : texts.noMesh}

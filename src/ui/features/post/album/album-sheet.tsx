@@ -15,13 +15,15 @@ import {
 } from "solid-js";
 import { isPlace } from "../../../../app/services/dreams/places.ts";
 import { type AlbumItem, postcardOf } from "../../../../app/view/album-items.ts";
+import { createPacedList } from "../../../base/paced.ts";
 import { shareImage } from "../../../browser/downloads.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
-import { Prose } from "../../../components/nara-name.tsx";
-import { useTexts, withCharacter } from "../../../context/display-context.ts";
+import { hiddenWords, Prose } from "../../../components/nara-name.tsx";
+import { withCharacter } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { createQuery } from "../../../context/query.ts";
+import { useViewTexts } from "../../../context/view-texts.ts";
 import { Link } from "../../../navigation/navigation.tsx";
 import { attainablePlaces } from "../../dreams/attainable-places.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
@@ -60,7 +62,7 @@ function useSection(kinds: AlbumItem["kind"][]) {
 
 export const AlbumSheet = () => {
   const { view } = usePage().client;
-  const texts = useTexts("album");
+  const texts = useViewTexts("album");
   const [postcards, keepsakes] = [useSection(postcardKinds), useSection(keepsakeKinds)];
   const isEmpty = (): boolean =>
     postcards.isEmpty() &&
@@ -85,7 +87,7 @@ export const AlbumSheet = () => {
 
 /** Renders a paginated section of the album, unless it is empty. */
 const ItemSection = (props: { readonly title: string } & ReturnType<typeof useSection>) => {
-  const texts = useTexts("album");
+  const texts = useViewTexts("album");
   return (
     <Show when={props.items().length > 0}>
       <AlbumSection title={props.title} count={String(props.total())}>
@@ -104,10 +106,15 @@ const ItemSection = (props: { readonly title: string } & ReturnType<typeof useSe
 
 const ItemSlot = (props: { readonly item: AlbumItem }) => {
   const { catalogue, names, translateNews } = usePage();
+  const texts = {
+    ...catalogue,
+    album: useViewTexts("album"),
+    postcards: useViewTexts("postcards"),
+  };
   const words = createMemo(() => {
     const { item } = props;
     const text = item.kind === "resident-postcard" ? translateNews(item.text) : item.text;
-    return describeAlbumItem(catalogue, { ...item, text }, names.shownName);
+    return describeAlbumItem(texts, { ...item, text }, names.shownName);
   });
   const isCard = postcardKinds.includes(props.item.kind);
   return (
@@ -135,7 +142,7 @@ const ItemSlot = (props: { readonly item: AlbumItem }) => {
 
 const Card = (props: { readonly item: AlbumItem; readonly words: CardTexts }) => {
   const { appearanceOf, names } = usePage();
-  const texts = useTexts("album");
+  const texts = useViewTexts("album");
   const item = () => ({ ...props.item, nara: withCharacter(props.item.nara, appearanceOf) });
   const marks = () => props.item.marks.map(({ nara }) => names.shownName(nara));
   const draw = (target: HTMLCanvasElement) =>
@@ -180,7 +187,8 @@ const currentStyle = (): DrawingStyle => {
 
 /** Shows the places in which the nara's dreams have been set, in order of discovery. */
 const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
-  const { client, catalogue } = usePage();
+  const { client } = usePage();
+  const { collected } = useViewTexts("album");
   const { texts, DreamImage, DreamPrint } = views;
   const { value: dreams } = createQuery("listDreams", (): [] => [], {
     refetchOn: () => [client.view.me.id, client.view.dreams.count],
@@ -189,29 +197,43 @@ const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
   const total = () => new Set([...found(), ...attainablePlaces(client)]).size;
   const newestAt = (place: string) =>
     (dreams() ?? []).filter((dream) => dream.place === place).reverse();
+  const Places = () => {
+    // Drawing a picture takes about as long as a frame.
+    const drawn = createPacedList(found, 1);
+    return (
+      <ul class="slots">
+        <For each={found()}>
+          {(place) => (
+            <Slot
+              title={texts.places[place].title}
+              thumbnail={
+                <Show
+                  when={drawn().includes(place)}
+                  fallback={
+                    <span class="undrawn-dream">{hiddenWords(texts.places[place].title)}</span>
+                  }
+                >
+                  <Show when={newestAt(place)[0]}>
+                    {(dream) => <DreamImage picture={dream()} />}
+                  </Show>
+                </Show>
+              }
+            >
+              <For each={newestAt(place)}>{(dream) => <DreamPrint dream={dream} />}</For>
+            </Slot>
+          )}
+        </For>
+      </ul>
+    );
+  };
 
   return (
     <Show when={found().length > 0}>
       <AlbumSection
         title={texts.labels.dreams}
-        count={catalogue.album.collected(client.view.dreams.placeCount, total())}
+        count={collected(client.view.dreams.placeCount, total())}
       >
-        <ul class="slots">
-          <For each={found()}>
-            {(place) => (
-              <Slot
-                title={texts.places[place].title}
-                thumbnail={
-                  <Show when={newestAt(place)[0]}>
-                    {(dream) => <DreamImage picture={dream()} />}
-                  </Show>
-                }
-              >
-                <For each={newestAt(place)}>{(dream) => <DreamPrint dream={dream} />}</For>
-              </Slot>
-            )}
-          </For>
-        </ul>
+        <Places />
       </AlbumSection>
     </Show>
   );

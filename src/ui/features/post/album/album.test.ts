@@ -12,14 +12,14 @@ import {
   createPostcardItem,
   postcardOf,
 } from "../../../../app/view/album-items.ts";
-import { loadCatalogue } from "../../../../locales/catalogue.ts";
+import { languages, loadCatalogue } from "../../../../locales/catalogue.ts";
 import { asShownName } from "../../../../shared/display-name.ts";
 import { samplePostcard } from "../../../testing/sample-postcard.ts";
 import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
 import { describeAlbumItem } from "./draw-album-item.ts";
 
-const english = await loadCatalogue("en");
-const spanish = await loadCatalogue("es");
+const english = { ...(await loadCatalogue("en")), ...(await languages.en.loadViewTexts()) };
+const spanish = { ...(await loadCatalogue("es")), ...(await languages.es.loadViewTexts()) };
 const view = sampleView(6, 1_800_000_000_000);
 const [card] = view.postcards.home;
 if (card === undefined) throw new Error("the sample has no postcard");

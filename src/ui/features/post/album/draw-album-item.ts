@@ -9,7 +9,7 @@ import {
   postcardOf,
   stampExchangeOf,
 } from "../../../../app/view/album-items.ts";
-import type { Catalogue } from "../../../../locales/catalogue.ts";
+import type { Catalogue, ViewTexts } from "../../../../locales/catalogue.ts";
 import type { ShownText } from "../../../../locales/phrase.ts";
 import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
@@ -235,7 +235,7 @@ export interface CardTexts {
 
 /** Returns the localised texts of an album item, using the naras' display names. */
 export const describeAlbumItem = (
-  catalogue: Catalogue,
+  catalogue: Catalogue & Pick<ViewTexts, "album" | "postcards">,
   item: AlbumItem,
   shownName: CardTexts["shownName"],
 ): CardTexts => {

@@ -18,6 +18,7 @@ import { subjectOf, useFriendName, useSubject } from "../../../contacts/friend-n
 import { useTexts } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { daysBetween } from "../../../context/time.ts";
+import { useViewTexts } from "../../../context/view-texts.ts";
 import { Link } from "../../../navigation/navigation.tsx";
 import { DeletedNotice } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
@@ -144,7 +145,7 @@ const counterThreshold = 100;
 const Composer = (props: ComposerProps) => {
   const { client, pageStorage } = usePage();
   const texts = useTexts("letters");
-  const { tooLong } = useTexts("postcards");
+  const { tooLong } = useViewTexts("postcards");
   const friendName = useFriendName();
   const { key } = props.friend;
   // Unlike the id, the key survives a change of name.

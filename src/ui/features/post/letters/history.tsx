@@ -24,7 +24,7 @@ import { createQuery } from "../../../context/query.ts";
 import { daysBetween } from "../../../context/time.ts";
 import { Link } from "../../../navigation/navigation.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
-import { FlagLink } from "../../moderation/moderation.tsx";
+import { FlagLink } from "../../moderation/report-links.tsx";
 import { describeDelivery, findLinks, isDeliveryError } from "./letter-display.ts";
 
 const pageSize = 30;

@@ -1,7 +1,7 @@
 /** Texts about the connection and the ledger, for Settings and the Network page. */
 
-import type { DropReason } from "../../nara/base/drops.ts";
-import { withThinSpaces } from "../formats.ts";
+import type { DropReason } from "../../../nara/base/drops.ts";
+import { withThinSpaces } from "../../formats.ts";
 
 const events = (count: number): string =>
   count === 1 ? "1 event" : `${withThinSpaces(count)} events`;

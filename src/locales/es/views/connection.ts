@@ -1,5 +1,5 @@
-import type * as english from "../en/connection.ts";
-import { withThinSpaces } from "../formats.ts";
+import type * as english from "../../en/views/connection.ts";
+import { withThinSpaces } from "../../formats.ts";
 
 const events = (count: number): string =>
   count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`;
