@@ -5,6 +5,7 @@
 import { existsSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
+import { arrivalService } from "../../app/device/arrival.ts";
 import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { HostInfo, HostMetrics } from "../../nara/identity/host.ts";
 import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
@@ -14,14 +15,20 @@ import { readTextFile } from "../../relay/base/text-file.ts";
 /**
  * Creates a resident. Unlike other naras, it proposes its first checkpoint early, and serves the
  * extra mesh endpoints of a bootstrap peer (a nara that this server's clients trust by
- * configuration). Of the app, it runs only the game.
+ * configuration). Of the app, it runs only the game and, on a website, the prompt greeting.
  */
 export const createResidentNara = (
   deps: Omit<NaraDeps, "checkpointSchedule" | "extraEndpoints">,
 ): Nara =>
   createNara({
     ...deps,
-    services: [provideAppPorts({}), rockPaperScissorsService, ...(deps.services ?? [])],
+    services: [
+      provideAppPorts({}),
+      rockPaperScissorsService,
+      // A website village opens for its first reader, who is waiting for the residents.
+      ...(deps.ports.mesh.isOnWebsite ? [arrivalService] : []),
+      ...(deps.services ?? []),
+    ],
     checkpointSchedule: "early",
     extraEndpoints: residentEndpoints,
   });

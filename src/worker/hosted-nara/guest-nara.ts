@@ -9,6 +9,7 @@ import { createWebSocketPlaza } from "../../adapters/plaza/mqtt-web-socket.ts";
 import { connectOnWebsite } from "../../adapters/server-connection.ts";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
 import { transientGuestService } from "../../app/base/transient-guest.ts";
+import { arrivalService } from "../../app/device/arrival.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { connectivityService } from "../../app/services/connectivity.ts";
 import { gateService } from "../../app/services/gate.ts";
@@ -66,6 +67,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         services: [
           provideAppPorts({ onReplaced, strangerPolicy: policy, isOnWebsite: true }),
           gateService,
+          arrivalService,
           oneDeviceService,
           connectivityService,
           rockPaperScissorsService,
@@ -73,7 +75,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
           eventFilesService(ports.clock, true),
           websiteVillageService(settings.village),
           ...(isTransient ? [transientGuestService] : []),
-        ],
+        ] as const,
       });
       nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());
       return {
