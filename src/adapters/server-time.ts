@@ -107,8 +107,7 @@ export function createServerTime({ device, fetchServerTime, after }: ServerTimeD
 
 /** A nara, as far as it reports changes of its connection to the plaza. */
 export interface PlazaWatchable {
-  readonly runtime: { plaza(): { readonly state: string } };
-  watch(listener: (changed: { readonly plaza?: unknown }) => void): Cancel;
+  readonly runtime: { onPlazaChange(listener: (plaza: { state: string }) => void): Cancel };
 }
 
 /**
@@ -121,8 +120,8 @@ export function followServerTime(
   tunnel: { reconnectNow(): void },
 ): Cancel {
   const stopReconnecting = time.onChange(tunnel.reconnectNow);
-  const stopChecking = nara.watch(({ plaza }) => {
-    if (plaza && nara.runtime.plaza().state === "open") void time.check();
+  const stopChecking = nara.runtime.onPlazaChange(({ state }) => {
+    if (state === "open") void time.check();
   });
   return () => {
     stopReconnecting();

@@ -443,7 +443,7 @@ export function createLibraryNara<Custom extends Service>(
           ),
         ),
         ports.mesh.onChange(check),
-        nara.watch(({ plaza }) => plaza && check()),
+        runtime.onPlazaChange(check),
       );
       if (deps.isReplacement) snapshots.notifyAll();
       open().catch(reject);
@@ -482,10 +482,12 @@ export function createLibraryNara<Custom extends Service>(
     logUnreadable();
     userData.unreadable.onChange(logUnreadable);
     ports.mesh.onChange(logFailure);
-    if (serverUrl === undefined) nara.watch(({ plaza }) => plaza && logFailure());
-    nara.watch(
-      (changed) => changed.sync && sync.views.sync().state === "quota" && logOnce(quotaExceeded),
-    );
+    if (serverUrl === undefined) runtime.onPlazaChange(logFailure);
+    // With `nara.watch`, the nara would compute every changed view, although nobody may read it.
+    runtime.onViewChange(({ service }) => {
+      if (service === deviceSyncService && sync.views.sync().state === "quota")
+        logOnce(quotaExceeded);
+    });
   };
 
   const disconnect = async (): Promise<void> => {

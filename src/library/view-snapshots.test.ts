@@ -78,6 +78,15 @@ test("a view that reads the clock or never reports is current, but two calls in 
   expect(nara.view().probe[0]).toBe(Number(before.probe[0]) + 1);
 });
 
+test("a view that nobody watches or reads is not computed when it changes", async () => {
+  const read = vi.fn(() => ({}));
+  const { clock, viewChanged } = await startWithView(read);
+  read.mockClear();
+  viewChanged();
+  await clock.advance(1000);
+  expect(read).not.toHaveBeenCalled();
+});
+
 const cycle = (label: string) => {
   const node = { label, children: [] as object[] };
   node.children.push({ parent: node });

@@ -96,6 +96,8 @@ export interface Runtime extends ExposedNetworkState, EventReader, Pick<ServiceC
   stop(): Promise<void>;
   /** Returns the state of the connection to the plaza. */
   plaza(): PlazaView;
+  /** Calls a listener when that state changes. */
+  onPlazaChange(listener: (state: PlazaView) => void): Cancel;
   /** Skips the backoff before the next attempt to connect. */
   reconnectPlazaNow(): void;
   /** Connects to the plaza, or disconnects until the plaza is enabled again. */
@@ -293,6 +295,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       await connection.stop();
     },
     plaza: connection.state,
+    onPlazaChange: connection.onChange,
     reconnectPlazaNow: connection.reconnectNow,
     setPlazaEnabled(isEnabled: boolean): void {
       isPlazaEnabled = isEnabled;
