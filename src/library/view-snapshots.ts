@@ -157,7 +157,9 @@ const tagOf = (value: unknown): string => Object.prototype.toString.call(value);
 
 /** Returns the content of an object, or undefined if it cannot be inspected. */
 function itemsOf(value: object | null): readonly unknown[] | undefined {
-  if (tagOf(value) === "[object Object]") return Object.entries(value as object).flat();
+  // Flattening `Object.entries` takes ten times as long.
+  if (tagOf(value) === "[object Object]")
+    return (Object.keys(value as object) as unknown[]).concat(Object.values(value as object));
   if (value instanceof Date) return [value.getTime()];
   return Symbol.iterator in Object(value) ? [...(value as Iterable<unknown>)] : undefined;
 }

@@ -250,5 +250,7 @@ export function toLedgerEvent<Type extends EventType>(
   const { id, kind, tsNs } = event;
   const proof = kind === "checkpoint" ? "voted" : "signed";
   const verification = ledger.trustOf(id)?.proof === "proven" ? proof : "hearsay";
-  return { ...factsOf(event), id, kind, atMs: msOf(tsNs), verification } as LedgerEvent<Type>;
+  const stored = { id, kind, atMs: msOf(tsNs), verification };
+  // V8 is much slower at adding a property after a spread, and at reading the result.
+  return Object.assign({}, factsOf(event), stored) as LedgerEvent<Type>;
 }

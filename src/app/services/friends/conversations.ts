@@ -94,8 +94,9 @@ export const compareMessages = (a: FriendMessage, b: FriendMessage): number =>
 
 /** Merges sorted lists, and returns the last `count` messages, oldest first. */
 export const latestOf = (lists: readonly FriendMessage[][], count: number): FriendMessage[] =>
-  lists
-    .flatMap((list) => list.slice(-count))
+  // V8's `flatMap` is many times slower than `concat`, and this runs five times for each friend.
+  ([] as FriendMessage[])
+    .concat(...lists.map((list) => list.slice(-count)))
     .sort(compareMessages)
     .slice(-count);
 

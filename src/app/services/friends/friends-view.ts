@@ -285,18 +285,19 @@ function friendView(friend: Friend, deps: FriendsViewDeps): FriendView {
   };
 }
 
-const newsOf = (conversations: Conversations, friends: readonly NaraCard[]): FriendMessageView[] =>
-  friends
-    .flatMap(({ key }) =>
-      latestOf(Object.values(conversations.with(key).theirs), maxNews).map((message) => ({
-        key,
-        message,
-      })),
-    )
-    .sort((a, b) => a.message.atMs - b.message.atMs)
-    .slice(-maxNews)
+function newsOf(conversations: Conversations, friends: readonly NaraCard[]): FriendMessageView[] {
+  let news: { readonly key: string; readonly message: FriendMessage }[] = [];
+  for (const { key } of friends) {
+    // Once the list is full, only a message that is as new as its oldest can enter it.
+    const sinceMs = news.at(-maxNews)?.message.atMs ?? -Infinity;
+    const received = latestOf(Object.values(conversations.with(key).theirs), maxNews);
+    for (const message of received) if (message.atMs >= sinceMs) news.push({ key, message });
+    news = news.sort((a, b) => a.message.atMs - b.message.atMs).slice(-maxNews);
+  }
+  return news
     .map(({ key, message }) => toMessageView(conversations, key, message))
     .map((view) => (view.type === "letter" ? { ...view, text: "", dream: undefined } : view));
+}
 
 export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): FriendsView {
   const { userData, clock } = nara;
