@@ -31,7 +31,7 @@ export function findNickname(records: readonly DataRecord[]): string | undefined
 /** Exports the user data of the nara with `publicKey`. Does not need a running nara. */
 export const exportSnapshot = (userData: UserData, publicKey: string) =>
   userData.transact(() => {
-    const records = [...userData.records.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+    const records = [...userData.records.keys()].sort().map((key) => userData.records.get(key));
     return ok(JSON.stringify({ owner: publicKey, records }));
   });
 

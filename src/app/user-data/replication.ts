@@ -84,6 +84,19 @@ export function createReplication(deps: ReplicationDeps) {
   const gaps = new Set<string>();
   let listedIds: readonly string[] = [];
 
+  /** Records are immutable, and each upload needs their sizes several times. */
+  const sizes = new WeakMap<DataRecord, number>();
+  const totalBytes = (content: readonly DataRecord[]): number =>
+    content.reduce((sum, record) => {
+      const bytes = sizes.get(record) ?? recordBytes(record);
+      sizes.set(record, bytes);
+      return sum + bytes;
+    }, 0);
+  const manifestOf = (content: readonly DataRecord[]): Manifest => ({
+    bytes: totalBytes(content),
+    versions: content.map(({ key, version }) => [key, version]),
+  });
+
   const refresh = (key: string): void => {
     const copy = uploaded.get(key);
     if (copy !== undefined) copy.segment.liveBytes = undefined;
@@ -302,11 +315,3 @@ const hasIntact = (record: DataRecord | undefined, minVersion: string): boolean 
 
 const isStorableRecord = (item: unknown): item is DataRecord =>
   v.is(recordSchema, item) && recordBytes(item) <= maxRecordBytes;
-
-const totalBytes = (content: readonly DataRecord[]): number =>
-  content.reduce((sum, record) => sum + recordBytes(record), 0);
-
-const manifestOf = (content: readonly DataRecord[]): Manifest => ({
-  bytes: totalBytes(content),
-  versions: content.map(({ key, version }) => [key, version]),
-});
