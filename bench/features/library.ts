@@ -66,6 +66,11 @@ export const library: Interface<Session> = {
     firstCall("view", 1, "linear", (nara) => ({ ...nara.view() })),
     call("events", 0.2, "linear", (nara) => nara.events()),
     call("explainClout", 0.2, "linear", (nara) => nara.explainClout(nara.name)),
+    // The generated data has never been uploaded, which the next rows would otherwise have to share or await.
+    firstCall("the first sync", 20, "linear", async (nara) => {
+      await unwrap(nara.setSyncEnabled(true));
+      await unwrap(nara.syncNow());
+    }),
     call("setPreferences, then view", 0.2, "none", async (nara) => {
       await unwrap(nara.setPreferences({ followsTrends: !nara.view().preferences.followsTrends }));
       return { ...nara.view() };
