@@ -9,7 +9,7 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import { type RoleOf, showsPerson, sightingIn } from "../events/presence-traces.ts";
 import type { SocialPayload } from "../events/social.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
-import { type CloutSource, type CloutTrust, sourceOf } from "./clout-limits.ts";
+import { type CloutSource, type CloutTrust, type EventParties, sourceOf } from "./clout-limits.ts";
 
 /** The fields of a social event that determine its weight. */
 export type TypeAndReason = Pick<SocialPayload, "type" | "reason">;
@@ -36,7 +36,8 @@ export type Forgetting = () => RoleOf | undefined;
 
 type SocialEvent = SyncEventOf<"social">;
 
-interface Entry {
+/** Has a copy of the parties, so that grouping need not visit events all over the heap. */
+interface Entry extends EventParties {
   readonly event: SocialEvent;
   readonly atS: number;
   readonly weightClass: WeightClass;
@@ -74,7 +75,14 @@ export function createCloutGroups(trust: CloutTrust, forgetting: Forgetting) {
   return {
     add(name: string, event: SocialEvent, weightClass: WeightClass): void {
       const tally = getOrCreate(tallies, name, createTally);
-      tally.entries.set(event.id, { event, atS: secondsOf(event.tsNs), weightClass });
+      const { signer, client } = partiesOf(event.payload);
+      tally.entries.set(event.id, {
+        event,
+        signer,
+        client,
+        atS: secondsOf(event.tsNs),
+        weightClass,
+      });
       tally.grouped = undefined;
     },
     remove({ id, payload }: SocialEvent): void {
@@ -113,12 +121,10 @@ function remember({ isBelievedInFull, roleOf }: Questions) {
   return { questions, holdsFor };
 }
 
-export const sourceOfEvent = (
-  name: string,
-  { type, actor, target }: SocialPayload,
-  trust: Pick<CloutTrust, "isBelievedInFull">,
-): CloutSource =>
-  sourceOf(name, { signer: actor, client: type === "service" ? target : undefined }, trust);
+export const partiesOf = ({ type, actor, target }: SocialPayload): EventParties => ({
+  signer: actor,
+  client: type === "service" ? target : undefined,
+});
 
 export const isFadingEvent = (event: SyncEvent, roleOf: RoleOf | undefined): boolean =>
   roleOf !== undefined && showsPerson(sightingIn(event), roleOf);
@@ -126,8 +132,9 @@ export const isFadingEvent = (event: SyncEvent, roleOf: RoleOf | undefined): boo
 /** Sorts the groups and their times, so that floating-point sums do not depend on the order of arrival. */
 function group(name: string, entries: Iterable<Entry>, questions: Questions): WeighedGroup[] {
   const byClass = new Map<WeightClass, (CloutGroup & { timesS: number[] })[]>();
-  for (const { event, atS, weightClass } of entries) {
-    const source = sourceOfEvent(name, event.payload, questions);
+  for (const entry of entries) {
+    const { event, atS, weightClass } = entry;
+    const source = sourceOf(name, entry, questions);
     const isFading = isFadingEvent(event, questions.roleOf);
     const groups = getOrCreate(byClass, weightClass, () => []);
     const found = groups.find((one) => one.source === source && !one.isFading === !isFading);
@@ -145,7 +152,7 @@ function group(name: string, entries: Iterable<Entry>, questions: Questions): We
   return keyed.sort((a, b) => (a.key < b.key ? -1 : 1)).map(({ weighed }) => weighed);
 }
 
-export function getOrCreate<Key, Value>(
+function getOrCreate<Key, Value>(
   map: Map<Key, Value>,
   key: Key,
   create: (key: Key) => Value,

@@ -83,8 +83,26 @@ export type LimitedTerm<Term extends CloutTerm = CloutTerm> = Term & {
  */
 export function applyLimits<Term extends CloutTerm>(
   terms: readonly Term[],
-  { allowance, strangerGain, strangerLoss }: CloutLimits,
+  limits: CloutLimits,
 ): readonly LimitedTerm<Term>[] {
+  const limit = createLimiter(terms, limits);
+  // V8 is much slower at adding a property after a spread.
+  return terms.map((term) =>
+    Object.assign({}, term, { formulaPoints: term.points, points: limit(term) }),
+  );
+}
+
+/** Returns the sum of the terms after `applyLimits`. */
+export function sumLimited(terms: readonly CloutTerm[], limits: CloutLimits): number {
+  const limit = createLimiter(terms, limits);
+  return terms.reduce((sum, term) => sum + limit(term), 0);
+}
+
+/** Returns a function that gives the points of one of the terms after the limits. */
+function createLimiter(
+  terms: readonly CloutTerm[],
+  { allowance, strangerGain, strangerLoss }: CloutLimits,
+): (term: CloutTerm) => number {
   const sums = { trusted: noPoints(), own: noPoints(), strangers: noPoints() };
   for (const { source, points } of terms)
     if (points > 0) sums[source].gain += points;
@@ -101,13 +119,7 @@ export function applyLimits<Term extends CloutTerm>(
       loss: share(strangers.loss, strangerLoss),
     },
   };
-  // V8 is much slower at adding a property after a spread.
-  return terms.map((term) =>
-    Object.assign({}, term, {
-      formulaPoints: term.points,
-      points: term.points * shares[term.source][term.points > 0 ? "gain" : "loss"],
-    }),
-  );
+  return ({ source, points }) => points * (points > 0 ? shares[source].gain : shares[source].loss);
 }
 
 const noPoints = () => ({ gain: 0, loss: 0 });

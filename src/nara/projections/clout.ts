@@ -19,9 +19,8 @@ import {
   type CloutGroup,
   createCloutGroups,
   type Forgetting,
-  getOrCreate,
   isFadingEvent,
-  sourceOfEvent,
+  partiesOf,
   type TypeAndReason,
   type WeighedGroup,
   type WeightClass,
@@ -34,6 +33,7 @@ import {
   type CloutTrust,
   type LimitedTerm,
   sourceOf,
+  sumLimited,
   sumPoints,
 } from "./clout-limits.ts";
 
@@ -103,7 +103,7 @@ export function createClout(
   const groups = createCloutGroups(trust, forgetting);
 
   /** A reason can be any text, so all unknown reasons count as one, which bounds the classes. */
-  const weightClasses = new Map<string, WeightClass>();
+  const weightClasses: WeightClass[] = [];
 
   const changeBy = ({ id, payload }: SyncEventOf<"social">) => {
     const { type, actor, target } = payload;
@@ -111,8 +111,13 @@ export function createClout(
     if (effect === undefined) return undefined;
     const { factor, recipient } = effect;
     const reason = reasonFactor(payload.reason, personality) === undefined ? "" : payload.reason;
-    const create = () => ({ type, reason, factor, weight: freshWeight(payload, personality) });
-    const weightClass = getOrCreate(weightClasses, `${type}:${reason}:${factor}`, create);
+    let weightClass = weightClasses.find(
+      (known) => known.factor === factor && known.type === type && known.reason === reason,
+    );
+    if (weightClass === undefined) {
+      weightClass = { type, reason, factor, weight: freshWeight(payload, personality) };
+      weightClasses.push(weightClass);
+    }
     return { name: recipient === "actor" ? actor : target, weightClass };
   };
 
@@ -136,7 +141,14 @@ export function createClout(
       limits,
     );
 
-  const termsOf: Clout["termsOf"] = (name, nowS) => weigh(groups.of(name), nowS, limitsOf(name));
+  const score = (name: string, weighed: readonly WeighedGroup[], nowS: number): number =>
+    sumLimited(
+      weighed.map(([weightClass, group]) => ({
+        source: group.source,
+        points: pointsOf(weightClass, group, nowS),
+      })),
+      limitsOf(name),
+    );
 
   const replay =
     (name: string, all: readonly WeighedGroup[], withheldS?: ReadonlySet<number>) =>
@@ -172,12 +184,9 @@ export function createClout(
     remove(event) {
       if (event.kind === "social") groups.remove(event);
     },
-    scores: (nowS) =>
-      new Map(
-        groups.all().map(([name, all]) => [name, sumPoints(weigh(all, nowS, limitsOf(name)))]),
-      ),
-    scoreOf: (name, nowS) => sumPoints(termsOf(name, nowS)),
-    termsOf,
+    scores: (nowS) => new Map(groups.all().map(([name, all]) => [name, score(name, all, nowS)])),
+    scoreOf: (name, nowS) => score(name, groups.of(name), nowS),
+    termsOf: (name, nowS) => weigh(groups.of(name), nowS, limitsOf(name)),
     asOf,
     replayOf: (name, withheldS) => replay(name, groups.of(name), withheldS),
     timingOf,
@@ -188,7 +197,7 @@ export function createClout(
       const points = pointsOf(change.weightClass, timingOf(event), nowS);
       return {
         name: change.name,
-        source: sourceOfEvent(change.name, event.payload, trust),
+        source: sourceOf(change.name, partiesOf(event.payload), trust),
         points,
       };
     },
@@ -201,17 +210,17 @@ export function createClout(
 export type Timing = Pick<CloutGroup, "timesS" | "isFading">;
 
 /** Returns what is left at `nowS` of a group whose events have each had the weight `fresh`. */
-export const sumWeights = (
+export function sumWeights(
   { timesS, isFading }: Timing,
   fresh: number,
   halfLife: number,
   nowS: number,
-): number =>
-  timesS.reduce(
-    (sum, atS) =>
-      sum + agedWeight(fresh, nowS - atS, halfLife) * (isFading ? fadeOf(nowS - atS) : 1),
-    0,
-  );
+): number {
+  let sum = 0;
+  for (const atS of timesS)
+    sum += agedWeight(fresh, nowS - atS, halfLife) * (isFading ? fadeOf(nowS - atS) : 1);
+  return sum;
+}
 
 /**
  * Estimates the points that another nara gives for a group of events, before any limit. Whether a
