@@ -25,6 +25,11 @@ export interface TaskSizes {
 export type TaskTimes = Readonly<Record<string, number>>;
 
 const runs = 3;
+/**
+ * Go's benchmark also collects garbage before each run, but its `runtime.GC` returns after the heap has
+ * been swept. V8 sweeps in the background, for about 100 ms with a full ledger, so a run waits for that.
+ */
+const sweepMs = 300;
 const additionsPerRun = 1000;
 /** The length of the soul determines the cost of hashing a tease. */
 const giver = {
@@ -92,6 +97,7 @@ async function bestMs(task: () => unknown): Promise<number> {
   const timesMs: number[] = [];
   while (timesMs.length < runs) {
     globalThis.gc?.();
+    await new Promise((resolve) => setTimeout(resolve, sweepMs));
     const startMs = performance.now();
     await task();
     timesMs.push(performance.now() - startMs);
