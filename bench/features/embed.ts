@@ -4,6 +4,7 @@ import { embedPathOf } from "../../src/shared/embed-paths.ts";
 import { startWebsite, type Website } from "../../tests/e2e/support/website.ts";
 import { loadSnippets, type Snippets } from "../page/embeds.ts";
 import { withChromium } from "../support/chromium.ts";
+import { waitUntil } from "../support/wait-until.ts";
 import { type ServedVillage, withVillage } from "./inputs.ts";
 import { type Interface, type Row, timeOf, timeOfRequest } from "./table.ts";
 
@@ -19,7 +20,9 @@ async function show({ browser, website }: Session, snippet: string, selector: st
   const page = await browser.newPage();
   return timeOf(async () => {
     await page.goto(website.url, { waitUntil: "commit" });
-    await page.frameLocator("nara-embed iframe").locator(selector).first().waitFor();
+    const element = page.frameLocator("nara-embed iframe").locator(selector).first();
+    // Playwright's `waitFor` backs off to one look in 500 ms.
+    await waitUntil(`the embed shows ${selector}`, () => element.isVisible());
   }).finally(() => page.close());
 }
 
