@@ -13,6 +13,7 @@ import type { NaraView } from "../../app/view/view-parts.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 import { usePage } from "../context/page-context.ts";
 import type { NaraNames } from "../naras/names.ts";
+import type { KnownNaras } from "../naras/people.ts";
 
 type FriendsAndNeighbours = Pick<NaraView, "friends" | "neighbours">;
 
@@ -24,7 +25,7 @@ export const subjectOf = ({ key }: Pick<NaraCard, "key">): string =>
  * Finds a friend by key, or else by name.
  * @param subject a key in base64 or base64url, or a name
  */
-export const findFriend = (view: FriendsAndNeighbours, subject: string): FriendView | undefined =>
+export const findFriend = (view: KnownNaras, subject: string): FriendView | undefined =>
   findBySubject(view, view.friends.all, subject);
 
 /**
@@ -100,7 +101,7 @@ export function useFriendName(): (friend: NaraCard) => ShownName {
 
 /** Finds a nara by key, or else by name, unless that has passed to a neighbour with another key. */
 function findBySubject<Nara extends Pick<NaraCard, "key" | "name">>(
-  { neighbours }: FriendsAndNeighbours,
+  { neighbours }: Pick<KnownNaras, "neighbours">,
   naras: readonly Nara[],
   subject: string | undefined,
 ): Nara | undefined {

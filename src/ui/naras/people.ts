@@ -58,6 +58,13 @@ export interface KeyIndex {
   friendWith(key: string | undefined): FriendView | undefined;
   /** Returns whether another friend, or a neighbour that has succeeded a deleted one, has the name. */
   hasNamesake(nara: Pick<FriendView, "key" | "name">): boolean;
+  /** Returns the part of the view that has a name. */
+  named(name: string): KnownNaras;
+}
+
+export interface KnownNaras {
+  readonly friends: { readonly all: readonly FriendView[] };
+  readonly neighbours: readonly NeighbourView[];
 }
 
 export function indexKeys(
@@ -65,15 +72,24 @@ export function indexKeys(
   neighbours: readonly NeighbourView[],
 ): KeyIndex {
   const byKey = new Map<string | undefined, FriendView>(friends.map((one) => [one.key, one]));
-  const keysByName = new Map<string, readonly string[]>();
-  const add = (name: string, key: string) =>
-    keysByName.set(name, [...(keysByName.get(name) ?? []), key]);
-  for (const { name, key } of friends) add(name, key);
-  for (const { name, publicKey } of neighbours) if (publicKey) add(name, publicKey);
+  const [friendsByName, neighboursByName] = [groupByName(friends), groupByName(neighbours)];
+  const named = (name: string): KnownNaras => ({
+    friends: { all: friendsByName.get(name) ?? [] },
+    neighbours: neighboursByName.get(name) ?? [],
+  });
   return {
     friendWith: (key) => byKey.get(key),
-    hasNamesake: ({ key, name }) => keysByName.get(name)?.some((other) => other !== key) ?? false,
+    hasNamesake: ({ key, name }) =>
+      named(name).friends.all.some((other) => other.key !== key) ||
+      named(name).neighbours.some(({ publicKey }) => publicKey && publicKey !== key),
+    named,
   };
+}
+
+function groupByName<Nara extends { readonly name: string }>(naras: readonly Nara[]) {
+  const groups = new Map<string, readonly Nara[]>();
+  for (const nara of naras) groups.set(nara.name, [...(groups.get(nara.name) ?? []), nara]);
+  return groups;
 }
 
 /** Counts the people who live in the village, including the user. */

@@ -118,9 +118,10 @@ export function trackMissedNews(): void {
 }
 
 /** Returns how well the user knows the actor of an activity. */
-export function closenessOf({ client: { view } }: PageContext, activity: Activity): Closeness {
-  if (activity.mail !== undefined || findFriend(view, activity.actor)) return "friend";
-  const sender = view.neighbours.find(({ name }) => name === activity.actor);
+export function closenessOf({ keys }: PageContext, activity: Activity): Closeness {
+  const named = keys().named(activity.actor);
+  if (activity.mail !== undefined || findFriend(named, activity.actor)) return "friend";
+  const [sender] = named.neighbours;
   return sender && isRegular(sender) ? "regular" : "newcomer";
 }
 

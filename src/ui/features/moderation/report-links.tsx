@@ -15,9 +15,9 @@ export interface NamedKey {
 }
 
 export function useReportable(): (subject: AbuseReportSubject) => boolean {
-  const { client, distantResident } = usePage();
+  const { keys, distantResident } = usePage();
   return (subject) =>
-    isReportable(subject, [client.view.neighbours, distantResident() ?? []].flat());
+    isReportable(subject, [keys().named(subject.name).neighbours, distantResident() ?? []].flat());
 }
 
 /** A link to the report dialog. Renders nothing for a resident, or if the server takes no reports. */

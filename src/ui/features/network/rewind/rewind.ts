@@ -5,6 +5,7 @@
 
 import { createEffect, createMemo, createSignal, on, onCleanup } from "solid-js";
 import type { TimelineView } from "../../../../app/services/recall/timeline.ts";
+import { afterNextFrame } from "../../../base/start-queue.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import type { NetworkSource, PanelProps, Past } from "../base/source.ts";
 import { createPacer } from "./pacer.ts";
@@ -44,10 +45,23 @@ export function createRewind(props: PanelProps): Rewind {
   const isIncomplete = createMemo(
     () => !scores.value() && [undefined, "not-connected"].includes(scores.errorCode()),
   );
-  const timeline = createQueryWith(source, "describeTimeline", () => [], {
-    pollIntervalMs,
-    refetchOn: () => [isIncomplete(), Math.floor(4 * Math.log2(1 + source.view.memory.held))],
-  });
+  // The timeline reads the whole ledger, so the log's first page goes ahead of it.
+  const [isPainted, setPainted] = createSignal(false);
+  afterNextFrame(window, () => setPainted(true));
+  const timelineQuery = createMemo(
+    on(isPainted, (isDue) =>
+      isDue
+        ? createQueryWith(source, "describeTimeline", () => [], {
+            pollIntervalMs,
+            refetchOn: () => [
+              isIncomplete(),
+              Math.floor(4 * Math.log2(1 + source.view.memory.held)),
+            ],
+          })
+        : undefined,
+    ),
+  );
+  const timeline = () => timelineQuery()?.value();
 
   const [finger, setFinger] = createSignal<{ readonly atMs: number | undefined }>();
   const atMs = createMemo(() => (finger() ?? props.selection).atMs);
@@ -82,15 +96,15 @@ export function createRewind(props: PanelProps): Rewind {
     return response;
   };
   const stateAt = (momentMs: number): Past["state"] => {
-    const fromMs = timeline.value()?.fromMs;
+    const fromMs = timeline()?.fromMs;
     if (isIncomplete() || fromMs === undefined) return "incomplete";
     return momentMs < fromMs ? "forgotten" : "remembered";
   };
 
   return {
     source: { ...source, request: request as NetworkSource["request"] },
-    timeline: timeline.value,
-    error: timeline.error,
+    timeline,
+    error: () => timelineQuery()?.error(),
     isIncomplete,
     atMs,
     past: createMemo(() => {
