@@ -147,6 +147,8 @@ export interface FeedSource {
    */
   hasExpired(name: string): boolean;
   idOf(name: string): string | undefined;
+  /** The events that the subscriber has got from the same storage. They count as offered. */
+  readonly restored?: Pick<WeakSet<SyncEvent>, "has"> | undefined;
 }
 
 /** Returns whether an event is a social event that is worth remembering, such as a tease. */
@@ -155,7 +157,7 @@ export const isInteraction = ({ kind, payload }: SyncEvent): boolean =>
 
 /** Returns the next page of a subscription of the nara `subscriber`. */
 export function readFeed(request: FeedRequest, subscriber: string, source: FeedSource) {
-  const { ledger } = source;
+  const { ledger, restored } = source;
   const { begin, isInPart } = createSelection(request.filter, subscriber, source);
   const epoch = source.epoch + BigInt(ledger.countUnblocks());
   const cursor = { ...(request.cursor.epoch === epoch ? request.cursor : begin(epoch)) };
@@ -164,6 +166,7 @@ export function readFeed(request: FeedRequest, subscriber: string, source: FeedS
   let room = Math.max(1, Math.min(request.limit, maxChanges));
   for (const part of feedParts.filter((it) => request.parts?.includes(it))) {
     for (const { sequence, event } of ledger.arrivalsFrom(cursor[part])) {
+      if (restored?.has(event)) continue;
       if (!isInPart(part, event, sequence >= cursor.start, cursor.window_time)) continue;
       if (room-- === 0 || (request.bodies && !add(event)))
         return { ids, events, cursor: { ...cursor, [part]: sequence }, has_more: true };

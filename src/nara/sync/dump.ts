@@ -32,12 +32,14 @@ export interface EventArchive {
   whileRestoring<Value>(restoration: Promise<Value>): Promise<Value>;
 }
 
-/** Where a resident writes events before it confirms them. Each method resolves with its success. */
+/** Where a resident writes events before it confirms them. Each write resolves with its success. */
 export interface EventStorage {
   /** Writes a service's event or a social event of the ledger. */
   saveEvent(event: SyncEvent): Promise<boolean>;
   /** Writes the whole ledger, which is expensive. */
   saveLedger(): Promise<boolean>;
+  /** Returns the events that this storage has also given to the resident `name`, if it is one. */
+  restoredTo(name: string): Pick<WeakSet<SyncEvent>, "has"> | undefined;
 }
 
 export interface RestoreStats extends DumpStats {

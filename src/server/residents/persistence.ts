@@ -289,12 +289,15 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
    * then the service events of the kinds that no resident declares. Undefined until they are read.
    */
   let unrestored: readonly SyncEvent[] | undefined;
+  /** Every resident is given these, so the residents need not offer them to each other. */
+  const restoredToAll = new WeakSet<SyncEvent>();
   const eventsRead = summaries.then(async () => {
     const events = await readWithRetries(readEvents);
     const signers = signersOf([...events, ...future.events], await summaries);
     const authors = signersOf(journalled.filter(isServiceEvent), []);
     journalled = [];
     await retryOnStoreError(clock, () => signerNames.restore(signers, authors), signal);
+    for (const event of events) restoredToAll.add(event);
     unrestored = events;
   });
   /** The residents whose keys and lives are restored, and those that also have their events. */
@@ -415,6 +418,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
         return journal.append(event, { summaries: listAcquaintances(runtime, names), events });
       },
       saveLedger: () => writeMutex(() => write([...prepared])),
+      restoredTo: (name) => (isResident(name) ? restoredToAll : undefined),
     });
   };
 
@@ -483,9 +487,17 @@ function signersOf(events: readonly SyncEvent[], summaries: readonly Acquaintanc
   return Array.from(keys, ([name, publicKey]) => ({ name, publicKey }));
 }
 
+/**
+ * Reports are about half of a village's events, and expire while it is not running. The ledger would
+ * refuse those only after their verification, so they are left out here.
+ */
 async function restoreInBatches(resident: SavedResident, events: readonly SyncEvent[]) {
-  for (let from = 0; from < events.length; from += eventsPerBatch)
-    await resident.restoreEvents(events.slice(from, from + eventsPerBatch));
+  const { hazyPast } = resident.runtime;
+  const isWanted = (event: SyncEvent): boolean =>
+    event.kind !== "observation" || hazyPast.remainsOf(event) !== undefined;
+  for (let from = 0; from < events.length; from += eventsPerBatch) {
+    await resident.restoreEvents(events.slice(from, from + eventsPerBatch).filter(isWanted));
+  }
 }
 
 /**

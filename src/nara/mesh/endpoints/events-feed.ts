@@ -21,7 +21,10 @@ export function feedEndpoints(deps: EndpointDeps): readonly Endpoint[] {
   const source = { ledger, epoch: clock.nowNs(), hasExpired: lives.hasExpired, idOf };
   return [
     historyEndpoint("/events/feed", feedRequest, printedFeedResponse, (request, sender) => ({
-      ...readFeed(request, sender, source),
+      ...readFeed(request, sender, {
+        ...source,
+        restored: deps.eventStorage?.()?.restoredTo(sender),
+      }),
       interests: deps.interests?.() ?? [],
     })),
     historyEndpoint("/events/lookup", lookupRequest, printedLookupResponse, (request) =>
