@@ -10,7 +10,7 @@ import type { Table } from "./store.ts";
 export interface ChunkedListDeps<Item> {
   readonly table: Table;
   readonly prefix: string;
-  readonly clock: Pick<Clock, "nowNs">;
+  readonly clock: Pick<Clock, "nowNs" | "yieldToEventLoop">;
   /** Returns the item's timestamp in Unix milliseconds, which selects its chunk. */
   timeOf(item: Item): number;
   /** Returns a short string that changes whenever the item changes. */
@@ -72,6 +72,8 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
       const periods = new Map<string, Item[]>();
       let damaged = 0;
       for (const key of (await table.list(`${prefix}/`)).toSorted()) {
+        // A read from SQLite resolves within the same turn, and decoding a chunk takes milliseconds.
+        await clock.yieldToEventLoop();
         const bytes = await table.get(key);
         const items = listAt(periods, periodIn(key));
         for (const line of fromUtf8(bytes ?? new Uint8Array()).split("\n")) {
@@ -96,6 +98,7 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
       // removed from its old period. So later periods are written first, and emptied periods last.
       const emptied = [...stored.keys()].filter((period) => !periods.has(period));
       for (const period of [...[...periods.keys()].sort().reverse(), ...emptied]) {
+        await clock.yieldToEventLoop();
         const inPeriod = periods.get(period) ?? [];
         const digest = digestOf(inPeriod);
         if (stored.get(period) === digest) continue;
