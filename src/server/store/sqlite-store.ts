@@ -39,6 +39,8 @@ export interface SqliteStoreDeps extends Pick<ServerContext, "clock" | "log"> {
 
 /** Scans and expiry yield to the event loop after this many entries. */
 const entriesPerTurn = 100;
+/** A scan also yields once the values that it has read are this large. */
+const bytesPerTurn = 256 * 1024;
 /** A listing yields after this many keys. One user's segments or mail fit, and are listed atomically. */
 const keysPerTurn = 1000;
 
@@ -98,7 +100,9 @@ function prepareStatements(database: SqliteDatabase) {
     list: database.prepare<Pick<EntryRow, "id" | "key" | "written_ms">>(
       `SELECT id, key, written_ms ${from("by_key")} AND key >= ifnull(?, x'') AND key < ? ORDER BY key LIMIT ${keysPerTurn}`,
     ),
-    next: database.prepare<EntryRow>(`SELECT * ${from("by_table")} AND id > ? ORDER BY id LIMIT 1`),
+    next: database.prepare<EntryRow>(
+      `SELECT * ${from("by_table")} AND id > ? ORDER BY id LIMIT ${entriesPerTurn}`,
+    ),
     nextExpired: database.prepare<EntryRow>(
       `SELECT * ${expired} ORDER BY written_ms LIMIT 1 OFFSET ?`,
     ),
@@ -131,6 +135,8 @@ function openTable(
   const { name } = spec;
   const maxEntries = maxEntriesOf(spec, maxUsers);
   const uncommitted = new Map<string, Set<UncommittedOperation>>();
+  /** Counts the operations that commits have applied. */
+  let applied = 0;
 
   /** Entries that were written at or before this time have expired. */
   const expiryMs = (): number => msOf(clock.nowNs()) - spec.ttlMs;
@@ -159,10 +165,18 @@ function openTable(
     return row && !hasExpired(row) ? row : undefined;
   }
 
-  function selectAfter(id: number): EntryRow | undefined {
-    const row = statements.next.get(name, id);
-    if (row === undefined || row.id > id) return row;
-    throw createDamageError("its rows are out of order");
+  /** Returns the next rows of a scan. A query costs far more than a further row of its result. */
+  function selectAfter(id: number): readonly EntryRow[] {
+    const rows: EntryRow[] = [];
+    let bytes = 0;
+    for (const row of statements.next.iterate(name, id)) {
+      if (!(row.id > (rows.at(-1)?.id ?? id))) throw createDamageError("its rows are out of order");
+      rows.push(row);
+      // A damaged value can have any type.
+      bytes += row.value instanceof Uint8Array ? row.value.length : 0;
+      if (bytes >= bytesPerTurn) break;
+    }
+    return rows;
   }
 
   function select(key: string): Uint8Array | undefined {
@@ -196,6 +210,7 @@ function openTable(
     const result: Promise<Output> = connection.write(() => {
       // From now on, a read would see a value that may not be on the disk yet.
       operation.wouldChange = () => true;
+      applied += 1;
       return apply();
     }, bytes);
     const operation: UncommittedOperation = { result, wouldChange };
@@ -270,18 +285,21 @@ function openTable(
       if (found.length < keysPerTurn) found.sort((a, b) => a.id - b.id);
       return found.map(({ key }) => key);
     },
-    async *scan(onDamaged) {
+    async *scan(onDamaged = () => connection.read(throwDamaged)) {
       await settled("");
-      for (let id = 0, scanned = 1; ; scanned += 1) {
-        const row = connection.read(() => selectAfter(id));
-        if (row === undefined) return;
-        id = row.id;
-        if (onDamaged && !isIntact(row)) onDamaged(keyOf(row));
-        else if (!hasExpired(row)) {
-          const value = connection.read(() => valueOfRow(row));
-          yield { key: keyOf(row), value, writtenMs: row.written_ms };
+      for (let id = 0; ; await setImmediate()) {
+        const rows = connection.read(() => selectAfter(id));
+        if (rows.length === 0) return;
+        const appliedBefore = applied;
+        // The consumer may wait between rows. A row that is rewritten meanwhile comes again later.
+        const isStale = (row: EntryRow): boolean =>
+          applied !== appliedBefore && connection.read(() => selectRow(keyOf(row)))?.id !== row.id;
+        for (const row of rows) {
+          id = row.id;
+          if (!isIntact(row)) onDamaged(keyOf(row));
+          else if (seemsLive(row) && !isStale(row))
+            yield { key: keyOf(row), value: row.value, writtenMs: row.written_ms };
         }
-        if (scanned % entriesPerTurn === 0) await setImmediate();
       }
     },
     async usage() {
