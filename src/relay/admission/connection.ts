@@ -42,7 +42,7 @@ export interface Connection {
    */
   onClose(listener: (reason: string | undefined) => void): void;
   isOpen(): boolean;
-  /** Sends data. Writes within one iteration of the event loop are batched. */
+  /** Sends data. The writes of one task, such as a slice of the broker, are batched. */
   send(data: Uint8Array | string): void;
   unsentBytes(): number;
   /**
@@ -218,7 +218,8 @@ function openConnection(
       if (state !== "open") return;
       if (socket.writableCorked === 0) {
         socket.cork();
-        setImmediate(() => socket.uncork());
+        // Requests are handled in immediates, so another one would run a whole iteration later.
+        process.nextTick(() => socket.uncork());
       }
       const bytes = data.length + chunkOverheadBytes;
       transport.write(data, () => {
