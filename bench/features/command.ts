@@ -4,14 +4,19 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
 import { waitUntil } from "../support/wait-until.ts";
+import type { WeekOldVillage } from "../support/week-old-village.ts";
+import { hasRecovered, isRestored } from "./inputs.ts";
 import { addStoredUsers, userName } from "./stored-users.ts";
-import { type Interface, type Row, timeOf } from "./table.ts";
+import { type Interface, type Row, timeOf, timeOfRequest } from "./table.ts";
 
 interface Session {
   readonly checkout: string;
   readonly dataDir: string;
   /** A folder for other files. */
   readonly folder: string;
+  readonly village: WeekOldVillage;
+  /** The response times of the server since its start, in ms. */
+  readonly responsesMs: number[];
   /** Runs from the row that starts it. */
   server?: BuiltServer;
 }
@@ -30,11 +35,30 @@ const onData =
 
 const exportFile = ({ folder }: Session): string => join(folder, "export");
 
+/** Waits for a state of the starting server, and meanwhile times its health checks. */
+function watchUntil(
+  { server, responsesMs }: Session,
+  what: string,
+  isReached: (server: BuiltServer) => boolean,
+): Promise<void> {
+  if (server === undefined) throw new Error("The server has not been started.");
+  return waitUntil(what, async () => {
+    responsesMs.push(await timeOfRequest(`${server.url}/healthz`));
+    return isReached(server);
+  });
+}
+
 export const command: Interface<Session> = {
   async withSession(checkout, input, work) {
-    const { dataDir } = await input.copyVillage();
+    const { dataDir, ...village } = await input.copyVillage();
     await addStoredUsers(dataDir, input.size.users);
-    const session: Session = { checkout, dataDir, folder: input.newFolder() };
+    const session: Session = {
+      checkout,
+      dataDir,
+      folder: input.newFolder(),
+      village,
+      responsesMs: [],
+    };
     await work(session).finally(() => session.server?.stop());
   },
   rows: [
@@ -98,12 +122,20 @@ export const command: Interface<Session> = {
       maxRatio: 100,
       growth: "linear",
       isOnce: true,
-      measure: ({ server }) =>
-        timeOf(() =>
-          waitUntil("all residents are restored", () =>
-            /restored \d+ summ/.test(`${server?.output()}`),
-          ),
-        ),
+      measure: (session) =>
+        timeOf(() => watchUntil(session, "all residents are restored", isRestored)),
+    },
+    {
+      feature: "the slowest response while the residents start",
+      maxRatio: 4,
+      growth: "none",
+      isOnce: true,
+      async measure(session) {
+        await watchUntil(session, "all residents have recovered", (server) =>
+          hasRecovered(server, session.village),
+        );
+        return Math.max(...session.responsesMs);
+      },
     },
     {
       feature: "health",

@@ -53,7 +53,18 @@ export interface ServedVillage extends WeekOldVillage {
   readonly server: BuiltServer;
 }
 
-/** Serves the week-old village, and calls `work` once its residents have their memories back. */
+/** Returns whether the residents of a verbose server have their stored events back. */
+export const isRestored = (server: BuiltServer): boolean =>
+  /restored \d+ summ/.test(server.output());
+
+/** Returns whether each resident has also read the feeds of the others, which ends its start. */
+export const hasRecovered = (server: BuiltServer, { residents }: WeekOldVillage): boolean =>
+  residents.every(({ name }) => server.output().includes(`(${name}) history: remembers`));
+
+/**
+ * Serves the week-old village, and calls `work` once the start of its residents has ended. The rows
+ * of the command time that start, and the responses during it.
+ */
 export async function withVillage(
   checkout: string,
   input: Input,
@@ -64,7 +75,10 @@ export async function withVillage(
   const args = ["--data-dir", village.dataDir, "--verbose", ...options];
   const server = await startBuiltServer(args, [], checkout);
   try {
-    await waitUntil("all residents are restored", () => /restored \d+ summ/.test(server.output()));
+    await waitUntil(
+      "all residents have recovered",
+      () => isRestored(server) && hasRecovered(server, village),
+    );
     await work({ ...village, server });
   } finally {
     await server.stop();
