@@ -71,6 +71,16 @@ test("every table except leases is transferred, and only the file's owner can re
   expect(await target.table(tables.leases).list("")).toEqual([]);
 });
 
+test("an import writes owner by owner, and keeps the order of each owner's entries", async () => {
+  const { source, target, exportFrom, importInto } = setUp();
+  for (const key of ["b 2", "a 2", "b 1", "a 1"]) await source.table(tables.mail).put(key, value);
+  await exportFrom(source);
+  await importInto(target);
+  const keys: string[] = [];
+  for await (const { key } of target.table(tables.mail).scan()) keys.push(key);
+  expect(keys).toEqual(["a 2", "a 1", "b 2", "b 1"]);
+});
+
 test("an imported mailbox is marked as restored, and is otherwise unchanged", async () => {
   const { source, target, exportFrom, importInto } = setUp();
   const mailbox = { name: "ana", month: 7, mailbox: { senders: ["ben"], muted: [], tickets: [] } };

@@ -312,11 +312,20 @@ interface Summary {
   readonly entriesByTable: ReadonlyMap<string, number>;
 }
 
+/** The bytes stay below the 48 MB of pending writes that the store allows. */
+const maxBatch = { entries: 16_384, bytes: 16_000_000 };
+/** Concurrent writes share a commit, which waits for the disk. */
+const concurrentWrites = 256;
+
 /**
- * The writes of a batch share a commit, which waits for the disk. The bytes stay below the 48 MB of
- * pending writes that the store allows.
+ * Sorts by the owner, which is the first word of a key, and keeps the order of each owner's entries.
+ * Public keys are random, so a commit would otherwise rewrite a page of the index for each entry.
  */
-const maxBatch = { entries: 256, bytes: 16_000_000 };
+const sortByOwner = (entries: readonly ExportedEntry[]): ExportedEntry[] =>
+  entries
+    .map((entry) => ({ entry, owner: `${entry.table} ${entry.key.split(" ", 1)[0]}` }))
+    .sort((a, b) => (a.owner < b.owner ? -1 : Number(a.owner > b.owner)))
+    .map(({ entry }) => entry);
 
 /**
  * The tables that an import only adds to, because a restore must undo no erasure and lift no block.
@@ -439,7 +448,10 @@ async function replaceData(
   };
   const batch: ExportedEntry[] = [];
   let batchBytes = 0;
-  const flush = async (): Promise<void> => void (await Promise.all(batch.splice(0).map(put)));
+  const flush = async (): Promise<void> => {
+    const sorted = sortByOwner(batch.splice(0));
+    while (sorted.length > 0) await Promise.all(sorted.splice(0, concurrentWrites).map(put));
+  };
   await decodeExport(readFromStart(file), (entry) => {
     batchBytes = entry.value.length + (batch.length === 0 ? 0 : batchBytes);
     return batch.push(entry) < maxBatch.entries && batchBytes < maxBatch.bytes
@@ -473,7 +485,7 @@ async function deleteReplacedEntries({ store, showProgress }: ProcessDeps): Prom
   for (const spec of exportedTables.filter((spec) => !retainedTables.includes(spec))) {
     const table = store.table(spec);
     const keys = await table.list("");
-    await pLimit(maxBatch.entries).map(keys, async (key, index) => {
+    await pLimit(concurrentWrites).map(keys, async (key, index) => {
       if (!(await isErasedMarker(spec, key))) await table.delete(key);
       showProgress(`Deleting the old ${spec.name} (${index + 1} of ${keys.length} entries)`);
     });
