@@ -87,6 +87,16 @@ test("a view that nobody watches or reads is not computed when it changes", asyn
   expect(read).not.toHaveBeenCalled();
 });
 
+test("a late watcher is not given the value that the program has just read", async () => {
+  const { clock, nara, viewChanged } = await startWithView(() => ({}));
+  const listener = vi.fn();
+  nara.view();
+  nara.watch("probe", listener);
+  viewChanged();
+  await clock.advance(1000);
+  expect(listener).not.toHaveBeenCalled();
+});
+
 const cycle = (label: string) => {
   const node = { label, children: [] as object[] };
   node.children.push({ parent: node });

@@ -104,7 +104,7 @@ export function createViewSnapshots(
           (service) => notify((failed) => failed.service === service),
         );
       isWatching = true;
-      let delivered: Reading | undefined;
+      let delivered = part.reading;
       return part.watchers.add((reading) => {
         if (reading === delivered) return;
         delivered = reading;
