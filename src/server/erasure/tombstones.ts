@@ -13,8 +13,9 @@
 
 import { sha256Hex } from "#sha256";
 import { fingerprintLength } from "../../app/base/removals.ts";
-import { memoize } from "../../nara/base/bounded-map.ts";
+import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { Store, WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 
@@ -67,10 +68,17 @@ const parsePendingKey = (key: string): PendingErasure => ({
 
 /** Returns a live view of the naras that have a tombstone in the given set. */
 export function createErasedSet(tombstones: ReadonlySet<string>): NaraSet {
-  // Each event is checked, and a village's events repeat the same few names.
-  const tombstoneOf = memoize(4096, nameTombstone);
+  // Each event is checked, and a village's events repeat the same few names. Erased ones are not kept.
+  const cache = new BoundedMap<string, string>(4096);
   return {
-    hasName: (name) => tombstones.size > 0 && tombstones.has(tombstoneOf(name)),
+    hasName(name) {
+      if (tombstones.size === 0) return false;
+      const tombstone = cache.get(name) ?? nameTombstone(name);
+      const isErased = tombstones.has(tombstone);
+      if (isErased || !isValidPeerName(name)) cache.delete(name);
+      else cache.set(name, tombstone);
+      return isErased;
+    },
     hasKey: (publicKey) => tombstones.size > 0 && tombstones.has(keyTombstone(publicKey)),
   };
 }

@@ -68,7 +68,8 @@ const schema = `
 `;
 
 /**
- * A commit is on the disk when it returns (on macOS, that takes `fullfsync`), deleted rows are overwritten with zeros, and no statement
+ * A commit is on the disk when it returns (on macOS, that takes `fullfsync`), unless `takeOverFlushing`
+ * has been called. Deleted rows are overwritten with zeros, and no statement
  * needs the system's temporary folder, which may be read-only. The log grows while another program
  * reads, and later writes shrink it to about the size at which SQLite checkpoints it.
  */
