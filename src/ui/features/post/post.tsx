@@ -303,7 +303,8 @@ const LetterList = () => {
       }
     >
       <ul class="pen-friends">
-        <Rows each={friends()} isPaced>
+        {/* A list that grows would push away the postcards, to which a query string scrolls. */}
+        <Rows each={friends()} isPaced={useLocation().search === ""}>
           {(friend) => <InboxRow friend={friend} isOpen={friend.key === openKey()} />}
         </Rows>
       </ul>
