@@ -7,9 +7,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { CDPSession } from "@playwright/test";
 import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
+import { measureVerificationS } from "../support/cpu-baseline.ts";
 import { formatValue, printMeasurement } from "../support/report.ts";
 
 const maxRatio = 1.5;
+/** With 0.25 ms per signature, this is 5 % of a core. */
+const verificationsPerS = 200;
 
 /** Passive residents still welcome a visitor, so about one scene plays in each of the first minutes. */
 const companies = {
@@ -34,6 +37,13 @@ export async function reportIdle(warmUpMs: number, checkout: string | undefined)
       checkout === undefined ? undefined : compare(options, checkout),
     ]);
     printMeasurement({ name, value, unit: "% of a core", baseline, budget: { maxRatio } });
+    printMeasurement({
+      name: `  compared with verifying ${verificationsPerS} signatures a second`,
+      value,
+      unit: "% of a core",
+      baseline: 100 * verificationsPerS * measureVerificationS(),
+      budget: { maxRatio: 1 },
+    });
     if (theirs === undefined) continue;
     const [moving, still] = theirs;
     console.log(

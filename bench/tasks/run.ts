@@ -1,12 +1,21 @@
 /**
- * Prints our side of the comparison with Go (docs/reference/performance.md). The baseline is the
- * reference, which is not part of this repository, so there are no budgets to check here.
+ * Prints our side of the comparison with Go (docs/reference/performance.md). The reference is not part
+ * of this repository, so the budgets express its times in signature verifications of the same run.
  */
+
+import { measureVerificationS } from "../support/cpu-baseline.ts";
 import type { BenchOptions } from "../support/options.ts";
-import { formatValue } from "../support/report.ts";
+import { formatValue, printMeasurement } from "../support/report.ts";
 import { measureInSharedWorker } from "../support/shared-worker.ts";
 import { measureBytesPerEvent } from "./heap.ts";
 import { measureTasks, type TaskSizes, type TaskTimes } from "./tasks.ts";
+
+/** As multiples of the time for 1,000 verifications. Reading clout must be 20 times as fast as in Go. */
+const budgets = {
+  "encode them": 0.3,
+  "full ledger: build clout, and read it once": 0.4,
+  "full ledger: read clout again": 0.0125,
+};
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
   const sizes: TaskSizes = isSmall
@@ -18,6 +27,12 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   for (const [task, ms] of Object.entries(inNode))
     printRow(task, formatValue(ms), formatValue(inWorker[task] ?? Number.NaN));
   printRow("full ledger: bytes per event", formatValue(await measureBytesPerEvent(sizes.capacity)));
+  const baseline = 1000 * 1000 * measureVerificationS();
+  for (const [task, maxRatio] of Object.entries(budgets))
+    for (const [host, times] of Object.entries({ Node: inNode, SharedWorker: inWorker })) {
+      const [name, value] = [`${task} (${host})`, times[task] ?? Number.NaN];
+      printMeasurement({ name, value, unit: "ms", baseline, budget: { maxRatio } });
+    }
 }
 
 const printRow = (name: string, ...cells: readonly string[]): void =>
