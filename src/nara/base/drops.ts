@@ -60,7 +60,7 @@ const normalDrops = [
 ] as const;
 
 /**
- * Why a message or event was dropped. src/locales/en/connection.ts explains each reason.
+ * Why a message or event was dropped. src/locales/en/views/connection.ts explains each reason.
  *
  * @category Trace
  * @useDeclaredType

@@ -74,7 +74,7 @@ test("axe finds no violation in the views that show events", async ({ page }) =>
   const neighbour = await openWithNeighbour(page);
   // The postcard and the dump's teases fill the clout ranking.
   await sendCommand(page, "queuePostcard", ["Hello"]);
-  const { dump, events } = createMemoryDump(200, neighbour, Date.now());
+  const { dump } = createMemoryDump(200, neighbour, Date.now());
   await openView(page, "/settings?network");
   await sheet(page).getByLabel("Size").selectOption("Custom");
   await importDump(page, dump);
@@ -88,7 +88,10 @@ test("axe finds no violation in the views that show events", async ({ page }) =>
   await expect(page.getByText("Beliefs about this nara")).toBeVisible();
   await expectNoAxeViolations(page, "the network, with a neighbour selected");
 
-  await openView(page, `/network?event=${events[0]?.id}`);
+  // A stranger's greeting has no raw form, which would tell its time.
+  const { entries } = await sendCommand(page, "recallEvents", [{ nara: neighbour, limit: 100 }]);
+  const event = entries.find(({ actor }) => actor === neighbour);
+  await openView(page, `/network?event=${event?.id}`);
   await page.getByText("Raw event").click();
   await expectNoAxeViolations(page, "the network, with an event unfolded");
 

@@ -53,13 +53,17 @@ test("a view that fails while offline reloads the page later, and drafts survive
   await visit(page, gateway.url);
   await navigateTo(page, "Post");
   await page.getByLabel("Message").fill("Wish you were here");
+  // The page would not reload while the user is typing.
+  await page.getByLabel("Message").blur();
   gateway.injectFault(/./, faults["a lost connection"]);
   const repairFailed = page.waitForEvent("requestfailed", (request) =>
     /assets\/index/.test(request.url()),
   );
-  await page.getByRole("link", { name: "Network", exact: true }).click();
+  // The views are preloaded, but the album's pictures are not.
+  await openView(page, "/album");
   await repairFailed;
-  await expect(notice(page)).toBeVisible();
+  await expect(notice(page).first()).toBeVisible();
+  await page.keyboard.press("Escape");
   gateway.clearFault();
   await page.waitForEvent("load");
   await navigateTo(page, "Post");
