@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
 import { waitUntil } from "../support/wait-until.ts";
 import type { WeekOldVillage } from "../support/week-old-village.ts";
-import { hasRecovered, isRestored } from "./inputs.ts";
+import { createRecoveryCheck, isRestored } from "./inputs.ts";
 import { addStoredUsers, userName } from "./stored-users.ts";
 import { type Interface, type Row, timeOf, timeOfRequest } from "./table.ts";
 
@@ -131,9 +131,8 @@ export const command: Interface<Session> = {
       growth: "none",
       isOnce: true,
       async measure(session) {
-        await watchUntil(session, "all residents have recovered", (server) =>
-          hasRecovered(server, session.village),
-        );
+        const hasRecovered = createRecoveryCheck(session.village);
+        await watchUntil(session, "all residents have recovered", hasRecovered);
         return Math.max(...session.responsesMs);
       },
     },

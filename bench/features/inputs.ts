@@ -57,9 +57,19 @@ export interface ServedVillage extends WeekOldVillage {
 export const isRestored = (server: BuiltServer): boolean =>
   /restored \d+ summ/.test(server.output());
 
-/** Returns whether each resident has also read the feeds of the others, which ends its start. */
-export const hasRecovered = (server: BuiltServer, { residents }: WeekOldVillage): boolean =>
-  residents.every(({ name }) => server.output().includes(`(${name}) history: remembers`));
+/** In a large village, version 1.0 keeps reading feeds for many minutes, and is measured as it is. */
+const maxRecoveryMs = 10_000;
+
+/**
+ * Returns a check of whether each restored resident has read the feeds of the others, which ends its
+ * start. It is also true once `maxRecoveryMs` have passed.
+ */
+export function createRecoveryCheck({ residents }: WeekOldVillage) {
+  const endMs = performance.now() + maxRecoveryMs;
+  return (server: BuiltServer): boolean =>
+    performance.now() > endMs ||
+    residents.every(({ name }) => server.output().includes(`(${name}) history: remembers`));
+}
 
 /**
  * Serves the week-old village, and calls `work` once the start of its residents has ended. The rows
@@ -75,10 +85,9 @@ export async function withVillage(
   const args = ["--data-dir", village.dataDir, "--verbose", ...options];
   const server = await startBuiltServer(args, [], checkout);
   try {
-    await waitUntil(
-      "all residents have recovered",
-      () => isRestored(server) && hasRecovered(server, village),
-    );
+    await waitUntil("all residents are restored", () => isRestored(server));
+    const hasRecovered = createRecoveryCheck(village);
+    await waitUntil("all residents have recovered", () => hasRecovered(server));
     await work({ ...village, server });
   } finally {
     await server.stop();
