@@ -1,5 +1,6 @@
 /** The rows of the page, for a regular who has returned to a week-old village on a slow phone. */
 import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Page } from "@playwright/test";
 import { devicePrefixOf } from "../../src/app/user-data/user-data.ts";
 import { addressOf, isPage, type ViewName } from "../../src/shared/addresses.ts";
@@ -12,6 +13,8 @@ import { withVillage } from "./inputs.ts";
 import { type Interface, type Row, timeOf } from "./table.ts";
 
 const cpuSlowdown = 4;
+/** The page's start has a row of its own, so the screens wait for the caching and preloading that follow it. */
+const settleMs = 8000;
 /** A phone's scrollbars take no space, so the page is not laid out again when a sheet hides them. */
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true };
 
@@ -141,6 +144,7 @@ export const page: Interface<Session> = {
         await openFromHome(session, "clout", ".clout .ladder");
         await visitAfterBirth(tab, server.url);
         await tab.locator(".hill > [data-nara]").first().waitFor();
+        await sleep(settleMs);
         const devTools = await profile.newCDPSession(tab);
         await devTools.send("Emulation.setCPUThrottlingRate", { rate: cpuSlowdown });
         await work(session);

@@ -22,6 +22,7 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
+import { runAfter } from "../base/scoped.ts";
 import {
   Boundary,
   createLazyComponent,
@@ -108,12 +109,13 @@ const sheetRoutes = (Object.keys(addresses) as ViewName[])
     }),
   );
 
-/** Loads the other views ahead of their first use, once the nara no longer needs the bandwidth to connect. */
+/** Compiling the other views would slow down Home's first seconds. */
+const preloadDelayMs = 2500;
+
+/** Loads the other views ahead of their first use. */
 function preloadViews(): void {
-  const { catalogue, client, startQueue } = usePage();
-  const isDue = createMemo((before) => before || client.view.plaza.state !== "connecting");
-  createEffect(() => {
-    if (!isDue()) return;
+  const { catalogue, startQueue } = usePage();
+  runAfter(preloadDelayMs, () => {
     for (const { preload } of [WithViewsAndTexts, WithNetworkPage])
       startQueue.add("rest", () => preload(catalogue.language));
   });
