@@ -120,7 +120,7 @@ function retentionOf(payload: SocialPayload): Retention {
 
 export const social = eventKind("social", {
   /**
-   * Only heartbeats are published on the plaza automatically (docs/explanation/trust-and-life.md).
+   * Only heartbeats are published on the plaza automatically (services/presence/heartbeats.ts).
    * A tease is published only if its target is away or unreachable (services/gossip/direct-delivery.ts).
    */
   plaza: {

@@ -15,7 +15,7 @@ import {
 
 const crypto = createNobleCrypto();
 const alice = crypto.keyPair(Uint8Array.from({ length: 32 }, (_, index) => index));
-/** The timestamp of the test vectors in docs/reference/protocol/events-and-ledger.md §3. */
+/** The timestamp of the worked examples, to which events-and-ledger.md §3 refers. */
 const tsNs = 1_700_000_000_123_456_789n;
 const tease = newSyncEvent("social", tsNs, {
   type: "tease",

@@ -1,7 +1,7 @@
 /**
  * Computes the flair: a string of emoji badges that show a nara's platform, personality, rank and
  * mood, in a fixed order. Each nara computes its own flair, and peers display it unchanged.
- * "§4" refers to docs/reference/protocol/identity.md.
+ * See docs/reference/protocol/identity.md §4.
  */
 
 import { hash64 } from "../codec/hash-id.ts";
@@ -55,14 +55,14 @@ export interface FlairInput {
 
 /** Below this uptime a nara is booting (docs/reference/protocol/presence-and-life.md §3). */
 const bootingS = 120;
-/** Below this uptime, a nara shows the baby badge (§4.4). */
+/** Below this uptime, a nara shows the baby badge. */
 const babyS = 6 * 3600;
 /**
  * The rank badges, in order: oldest overall, oldest in the barrio, youngest overall, youngest in
- * the barrio, most restarts. A nara shows each badge unless an online peer outranks it (§4.3).
+ * the barrio, most restarts. A nara shows each badge unless an online peer outranks it.
  */
 const ranks = ["🧓", "👑", "🐤", "🐦", "🔁"] as const;
-/** A nara with this many peers or fewer shows no rank badges (§4.3). */
+/** A nara with this many peers or fewer shows no rank badges. */
 const tooFewToRank = 2;
 
 export function flairOf(input: FlairInput): string {
@@ -77,7 +77,7 @@ export function flairOf(input: FlairInput): string {
 }
 
 /**
- * Returns one to four emoji, more for sociable naras. The choice is determined by the name (§4.2).
+ * Returns one to four emoji, more for sociable naras. The choice is determined by the name.
  */
 export function personalFlair(name: string, sociability: number): string {
   const random = createGoRand(hash64(utf8(name)));
@@ -141,7 +141,7 @@ function moodFlair({ chattiness, loadAvg = Number.NaN, quiet, self }: FlairInput
 }
 
 /**
- * Returns whether the rival outranks this nara (§4.3). `lead` is the rival's advantage. In a tie,
+ * Returns whether the rival outranks this nara. `lead` is the rival's advantage. In a tie,
  * the rival wins if the name `first` sorts before the name `second`.
  */
 const leads = (lead: number, first: string, second: string): boolean =>

@@ -1,7 +1,7 @@
 /**
  * Reproduces the first few outputs of Go's math/rand, an additive lagged Fibonacci generator. The
- * protocol derives names, personalities and emoji badges from it. "§2" refers to
- * docs/reference/protocol/identity.md.
+ * protocol derives names, personalities and emoji badges from it. See
+ * docs/reference/protocol/identity.md §2.
  *
  * Go seeds a register of 607 numbers. Each draw adds two of them and overwrites one, but an
  * overwritten number is not read again until 273 draws later. A nara draws at most four numbers per
@@ -10,12 +10,12 @@
  */
 
 /**
- * The two register indexes that the first draw reads. Both decrease by one with each draw (§2.4).
+ * The two register indexes that the first draw reads. Both decrease by one with each draw.
  */
 const firstFeed = 333;
 const firstTap = 606;
 /**
- * The entries of Go's `rngCooked` table that are XORed into the two numbers of each draw (§2.3).
+ * The entries of Go's `rngCooked` table that are XORed into the two numbers of each draw.
  */
 const cookedPairs = [
   [0xbfb2f4d968b759c3n, 0x39a00a3a31c025c6n],
@@ -33,12 +33,12 @@ const cookedPairs = [
  */
 export const maxDraws = cookedPairs.length;
 
-/** The modulus and multiplier of the Lehmer generator that seeds the register (§2.1, §2.2). */
+/** The modulus and multiplier of the Lehmer generator that seeds the register. */
 const modulus = 2 ** 31 - 1;
 const multiplier = 48271;
-/** Used instead of a seed that is a multiple of the modulus (§2.1). */
+/** Used instead of a seed that is a multiple of the modulus. */
 const seedForZero = 89482311;
-/** The number of initial outputs of the Lehmer generator that are discarded (§2.2). */
+/** The number of initial outputs of the Lehmer generator that are discarded. */
 const discarded = 20;
 
 /**
@@ -51,7 +51,7 @@ export function createGoRand(seed: bigint) {
   const seedValues = generateSeedValues(BigInt.asIntN(64, seed));
   let draws = 0;
 
-  /** Computes the initial value of the register at `position` (§2.3). */
+  /** Computes the initial value of the register at `position`. */
   const numberAt = (position: number, cooked: bigint): bigint => {
     const [high = 0, middle = 0, low = 0] = seedValues.subarray(3 * position);
     return (BigInt(high) << 40n) ^ (BigInt(middle) << 20n) ^ BigInt(low) ^ cooked;

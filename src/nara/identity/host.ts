@@ -16,7 +16,7 @@ export interface HostMetrics {
 
 /**
  * Facts about the platform, which appear as emoji badges beside the nara's name
- * (docs/reference/protocol/identity.md §4.1). `browser` and `phone` are extensions of the protocol.
+ * (docs/reference/protocol/identity.md §4). `browser` and `phone` are extensions of the protocol.
  */
 export interface HostBadges {
   /** The full host name. Absent in a browser. */

@@ -310,6 +310,7 @@ export function withEvidence(evidence: readonly Evidence[], item: LivenessEviden
 /**
  * Drops the contacts and events just before a start, unless a chau lies between. A starting nara is
  * active some seconds before its hey_there, which would then follow no silence and count no restart.
+ * If it is active for more than 30 s before it reaches the plaza, the restart is missed.
  */
 export function withoutEarlyEvidence(evidence: readonly Evidence[]): Evidence[] {
   return evidence.filter(({ kind, atMs }, index) => {

@@ -15,6 +15,15 @@
  * | `looksLikeGoNara` | the same, and no other sign of this implementation | choose which messages to send and expect |
  * | `isRunningGoNara` | no heartbeat, although one is overdue | do extra work for Go naras |
  * | `lives.implementationOf` | no heartbeat, and a signed Status that is not like ours | keep the history that Go naras need |
+ *
+ * Known limits:
+ * - One of ours that vanishes before its first heartbeat arrives passes for a Go nara.
+ * - A Go nara applies a last will again with each zine that contains it. If one arrives just as its
+ *   author returns, for example after a restart of the relay, the Go nara counts a restart.
+ * - Go naras underestimate the uptime of ours after many reconnects, because they store few reports,
+ *   and after an outage in a private mesh, from which no report reaches them.
+ * - A visitor that leaves within seconds of announcing an address can cost Go naras their postcards
+ *   for five minutes.
  */
 
 import { nsOfS } from "../base/nanoseconds.ts";

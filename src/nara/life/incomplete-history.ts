@@ -3,6 +3,8 @@
  * early history of a frequent visitor is incomplete. The remaining events of that time mislead: if an
  * arrival is retained but the next departure is not, the absence looks like uptime. They are
  * therefore ignored, and a peer's summary takes their place.
+ * That happens only once, so an equal peer that later sleeps through more than ten visits of a nara
+ * can misjudge the earlier ones.
  *
  * Times are Unix milliseconds.
  */

@@ -7,6 +7,9 @@
  * silent neighbour has left. However, the nara still receives some messages, and must keep pinging
  * silent neighbours. Periods of overload therefore appear only in `intervals`, and the other
  * methods ignore them.
+ *
+ * A clock that jumps forward looks like a suspension, so the start times that a slow clock has
+ * dated stay too early.
  * Times are Unix milliseconds.
  */
 import { msOf } from "../base/nanoseconds.ts";

@@ -522,7 +522,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
 
     async relayPostcard(name: string, card: Postcard): PeerResult<void> {
       // Send an empty list of hops instead of null, which the reference cannot read
-      // (docs/reference/differences.md, Postcards and places).
+      // (docs/reference/protocol/mesh-runtime-checkpoints.md, section "Traps").
       const body = encodeGo(postcard, { ...card, hops: card.hops ?? [] });
       const isStray = name === card.originator && peers.addressesOf(name).length === 0;
       const addresses = isStray ? peers.allAddressesOf(name) : peers.addressesOf(name);

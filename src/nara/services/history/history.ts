@@ -2,7 +2,14 @@
  * Schedules all fetching of past events. A nara starts with an empty ledger, and recovers its
  * history from its neighbours (docs/reference/protocol/presence-and-life.md §3): from our naras through
  * their changes feeds (anti-entropy.ts), and from Go naras with the specification's sync modes
- * (go-history.ts). docs/explanation/events.md (Delivery) lists what is fetched when.
+ * (go-history.ts).
+ *
+ * | when | it fetches | why polling the feeds is not enough |
+ * |---|---|---|
+ * | at startup | the history or a window of it, and then checkpoints | polls omit pings and checkpoints |
+ * | after being offline | what it has missed, and its own interactions | the next poll may be minutes away |
+ * | about every 30 minutes | the recent events of Go naras | they have no feed |
+ * | a silent neighbour fails a ping | its chau | it could be reported MISSING before the next poll |
  */
 
 import { zineSpanNs } from "../../base/limits.ts";

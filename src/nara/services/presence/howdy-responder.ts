@@ -548,7 +548,7 @@ const planFirstReply = (jitter: number): ReplyPlan => ({
  * is unique. The first nine ranks volunteer. Under high latency only seven do, because naras with
  * low latency have already replied from the reserve.
  *
- * See docs/reference/protocol/presence-and-life.md §2, Howdy, and docs/explanation/scale.md.
+ * See docs/reference/protocol/presence-and-life.md §2, Howdy.
  */
 export function planReply(
   { onlineCount, heyTheresBetween, ageMs }: ReplySituation,

@@ -64,8 +64,7 @@ const maxNeighboursShortMemory = 5;
  */
 const maxNeighboursRead = 20;
 /**
- * The size limit for sent howdys. It is low, because every nara on the plaza receives them
- * (docs/explanation/scale.md).
+ * The size limit for sent howdys. It is low, because every nara on the plaza receives them.
  */
 export const maxHowdyBytes = 3 * 1024;
 /**

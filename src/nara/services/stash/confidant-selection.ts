@@ -105,7 +105,7 @@ const searchedPeers = 16;
 const searchConcurrency = 4;
 /**
  * The TTL of a response. After it, a confidant is asked again, in case it has silently lost the
- * note.
+ * note. Until then, an attacker that claims the owner's id can make a missing copy appear to exist.
  */
 const responseTtlMs = 3_600_000;
 
