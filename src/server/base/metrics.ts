@@ -1,6 +1,6 @@
 /**
- * The server's Prometheus metrics. docs/reference/metrics.md is generated from their names. Each
- * server instance has its own registry, so that several can run in one process.
+ * The server's Prometheus metrics. docs/reference/metrics.md is generated from their help texts.
+ * Each server instance has its own registry, so that several can run in one process.
  */
 
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
