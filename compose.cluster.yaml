@@ -2,6 +2,19 @@
 #
 #     printf 'DOMAIN=nara.example\nCOMPOSE_FILE=compose.cluster.yaml\n' > .env
 #     docker compose up --detach --build
+#
+# A third server needs a service like server-2, and an entry in UPSTREAMS.
+#
+# To move here from compose.yaml, run this instead. Keep the old options, above all --residents and
+# --village-size, in an override file, and append that to COMPOSE_FILE after a colon.
+#
+#     docker compose --file compose.cluster.yaml build
+#     docker compose --file compose.cluster.yaml up --detach nats-1 nats-2 nats-3
+#     docker compose down
+#     (umask 077; docker compose run --rm -T nara-tab export - > ~/nara-move.gz)
+#     echo COMPOSE_FILE=compose.cluster.yaml >> .env
+#     docker compose run --rm -T server-1 import - < ~/nara-move.gz
+#     docker compose up --detach
 name: nara-tab-cluster
 
 x-service: &service

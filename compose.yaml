@@ -3,7 +3,8 @@
 #     echo DOMAIN=nara.example > .env
 #     docker compose up --detach --build
 #
-# Put your own options into compose.override.yaml.
+# Put your own options into compose.override.yaml. For NARA_TAB_MESH_HOST, also publish port 7433
+# there. After changing the Caddyfile, run `docker compose restart caddy`.
 name: nara-tab
 
 x-service: &service

@@ -13,7 +13,8 @@
  * | 6 | ack | none; acknowledges one chunk or ping |
  *
  * A head holds the HTTP start line and headers as a list of lines. It is encoded as latin1, one
- * byte per character, so that signed headers arrive unchanged.
+ * byte per character, so that signed headers arrive unchanged. The lines are the method, authority
+ * and target, or the status, and then each header's name and value.
  */
 
 import { err, ok, type Result } from "../nara/base/result.ts";

@@ -32,7 +32,7 @@ export const erasedReason = "this nara has been erased";
 export const signedOffReason = "the server has stopped";
 /** The close reason when the server's store fails during a handshake. */
 export const storeFailureReason = "the server's storage is unavailable";
-/** The protocol version. It covers the frame format in docs/reference/tunnel.md §3. */
+/** The protocol version. It also covers the frame format (frames.ts). */
 const tunnelVersion = 3;
 /**
  * The same tolerance as for signed mesh requests
@@ -127,6 +127,7 @@ export interface Challenge {
 
 export interface ChallengeResponse {
   readonly name: string;
+  /** Not verified, because only the soul's owner can compute it. */
   readonly id: string;
   readonly publicKey: Uint8Array;
   /** The signature that the caller must verify. The other fields are untrusted until then. */

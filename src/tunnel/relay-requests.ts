@@ -74,7 +74,8 @@ export const lastWillPath = "/chau";
 export const maxApiBodyBytes = 256 * 1024;
 
 /**
- * Returns the head of a server API request.
+ * Returns the head of a server API request. Before encryption, its body is `{method, params}`, and
+ * that of the response is a `Result`.
  * @param sequence the request's number within its connection, starting at 1
  */
 export const apiRequestHead = (sequence: number): RequestHead => ({

@@ -100,7 +100,7 @@ export const limits = {
     lagMs: 5,
     /** Time for which a waiting connection is held, before it is closed with a retry time. */
     holdMs: 2 * secondMs,
-    /** Time within which a client IP may replace a closed connection without waiting. */
+    /** Time within which a client IP may replace a closed connection without waiting, so that a reload triggers no last will. */
     returnMs: 45 * secondMs,
   },
   /** Per plaza. */
@@ -142,7 +142,7 @@ export const limits = {
     capacity: 100_000,
     /** Reservations that one client IP, or the external broker, may create or renew per day. */
     perDay: 2000,
-    /** Time after its last use for which a name is never evicted, and an announced address is known. */
+    /** Time after its last use for which even a full registry keeps a name, and an announced address is known. */
     ttlMs: 7 * dayMs,
   },
 };

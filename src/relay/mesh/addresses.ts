@@ -2,6 +2,7 @@
  * Mesh addresses (docs/reference/server.md, The mesh). All naras of a relay share one host and
  * port, so an address has the form `LABEL@HOST`. A Go nara builds a URL from it, and sends the label
  * as the user name of Basic authorization. The label only routes a request, and is no credential.
+ * It derives from the name, so an address that Go naras remember never leads to another nara.
  *
  * | address | example | reachable by |
  * |---|---|---|

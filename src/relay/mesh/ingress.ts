@@ -144,7 +144,7 @@ const knownType = /^(application\/json|text\/plain)(; ?charset=utf-8)?$/i;
 /**
  * Returns an error message if a nara's response must not be forwarded, otherwise undefined. The
  * response is untrusted but is served under the operator's host name, so it must not make a browser
- * execute, render, redirect or cache anything (docs/reference/server.md, The mesh).
+ * execute, render, redirect or cache anything.
  */
 function validateResponse({ status, fields }: ResponseHead): string | undefined {
   // Naras send only 200, error statuses, and 307 from `/peer/query`. Other statuses below 400 can

@@ -2,6 +2,9 @@
  * Tells naras which others this server has removed, because they are erased or blocked
  * (app/base/removals.ts). Every server of a cluster has all blocks and tombstones in memory, so it
  * responds without the store, and notifies only its own connections.
+ *
+ * An erased nara is forgotten. A block is reversible, so residents store a blocked nara's events
+ * without passing them on, and its waiting mail is held back.
  */
 
 import {

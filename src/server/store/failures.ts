@@ -1,6 +1,7 @@
 /**
- * Helpers for the places that handle a `StoreError` (docs/explanation/server.md, Store failures).
- * All other code lets it propagate. Any other exception is a bug, and is rethrown.
+ * Helpers for the places that handle a `StoreError`: a request fails as unavailable, a command
+ * exits with an error, and background work is retried. All other code lets it propagate, because a
+ * failed read must not make a reserved name look free. Any other exception is a bug, and is rethrown.
  */
 
 import type { Clock } from "../../nara/base/ports.ts";
