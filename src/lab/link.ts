@@ -24,7 +24,7 @@ const labLink = v.pipe(
     script: labScript,
     atMs: runTime,
     focus: v.strictObject({ event: v.nullish(identifier), subject: v.optional(v.picklist(cast)) }),
-    /** The checksum of all ledgers at the moment. */
+    /** The checksum of all ledgers at the moment. Engines may round `Math.exp` differently. */
     checksum: identifier,
   }),
   v.check(

@@ -27,8 +27,7 @@ export const largestUnit = (ms: number): readonly [number, TimeUnit] => {
  */
 export const roundedAgeMs = (nowMs: number, atMs: number): number => {
   const seconds = Math.floor((nowMs - atMs) / 1000);
-  // Do not count seconds, because each update would repaint the page
-  // (docs/explanation/interface.md).
+  // Do not count seconds, because each update would repaint the page.
   return seconds >= -5 && seconds < 60 ? 0 : seconds * 1000;
 };
 

@@ -70,7 +70,7 @@ const cipherOf = (key: string, random: Random) =>
  * Encrypts a soul and its names, and returns base64. `key` is a recovery key, or the one-time code
  * that links a new device. The key must have high entropy, because no key stretching is applied.
  * The server stores the result under the SHA-256 hash of `key`. That hash does not reveal the
- * cipher key (docs/explanation/user-data.md).
+ * cipher key.
  */
 export const wrapSoul = (
   { soulText, name, nickname }: LabelledIdentity,

@@ -1,6 +1,9 @@
 /**
  * A run of the lab: real naras on a simulated network, the actions on them, and the observation of
  * all of them. Only the setup, the actions and their times determine what happens.
+ *
+ * Code that observes the naras must therefore draw no random numbers, set no virtual timers and
+ * change no state.
  */
 
 import { toActivity } from "../../app/activity/event-activity.ts";

@@ -1,12 +1,14 @@
 /**
  * Renders the creature that represents a nara as SVG, for the page, embeds, preview cards and
- * icons. All functions are pure (docs/explanation/interface.md).
+ * icons. All functions are pure.
  *
  * Invariants:
  * - All creatures hover over the same baseline.
  * - The body stays inside {@link bodyBox}. Its fog, hat and prop may extend further.
  * - The markup uses no styles, filters or text, so all SVG renderers draw it identically.
  * - The markup contains no untrusted strings.
+ *
+ * Shape and hue match the reference, which deliberately draws no faces. A setting hides ours.
  */
 import type { Aura, NaraAppearance, NeighbourView } from "../../app/view/view.ts";
 import { clamp } from "../../nara/base/clamp.ts";

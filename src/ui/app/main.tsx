@@ -1,6 +1,9 @@
 /**
  * The entry point and first stage of the app: connects to the host (the worker that runs the nara),
  * shows the nara, and then loads the rest of the page (docs/explanation/browser.md).
+ *
+ * Downloads share the bandwidth, so they start in the order in which they are needed: the worker's
+ * runtime, then Home once the nara can be shown, and the MQTT client while the nara starts.
  */
 import { children, createRoot, createSignal } from "solid-js";
 import { withDecodedHash } from "../../shared/addresses.ts";

@@ -1,7 +1,6 @@
 /**
  * Error boundaries, so that one part of the page can fail without affecting the others. The
- * variants also defer rendering to a later task, or load their code lazily
- * (docs/explanation/browser.md).
+ * variants also defer rendering to a later task, or load their code lazily.
  */
 import {
   type Accessor,

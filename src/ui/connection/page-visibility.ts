@@ -37,7 +37,7 @@ export const watchHiddenTime = (
 /**
  * Waves at one of the server's residents after each absence, so that the residents welcome the user
  * back. A nara stays online while its page is hidden, so the residents cannot otherwise detect the
- * return (docs/explanation/interface.md).
+ * return.
  */
 export const waveOnReturn = (
   { view, request }: Pick<NaraClient, "view" | "request">,

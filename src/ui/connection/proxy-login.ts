@@ -3,6 +3,7 @@
  *
  * The page's URL waits in session storage, because its fragment may be an invitation or a recovery
  * key. A login form would drop the fragment, and a redirect would reveal it to the login's site.
+ * On a first visit, the form comes before this code, so the user may have to open the link again.
  */
 import { reconnectPath } from "../../shared/proxies.ts";
 import { saveState } from "../../worker/page/app-updates.ts";

@@ -3,7 +3,7 @@
  * to avoid repeats.
  *
  * Residents with a character (a named persona) have their own lines, which are loaded lazily once
- * the nara has met a neighbour (docs/explanation/interface.md).
+ * the nara has met a neighbour.
  */
 import { createEffect, createMemo, createSignal } from "solid-js";
 import { type CharacterId, characters } from "../../app/base/characters.ts";

@@ -385,7 +385,7 @@ const idleRatio = 200;
 /**
  * Periodically sends the pages a copy of the nara's ledger and life (its start time, restarts and
  * uptime). If the host terminates unexpectedly, a page passes its copy to the next host, which
- * resumes the nara (docs/explanation/browser.md).
+ * resumes the nara.
  *
  * @param receivers returns the pages that need copies. Copying pauses while there are none.
  */

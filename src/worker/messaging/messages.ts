@@ -19,7 +19,7 @@
  * `hello`.
  *
  * While several pages are open, each receives a `copy` of the nara every minute, from which the
- * next host can resume (docs/explanation/browser.md).
+ * next host can resume.
  *
  * `protocol` is the build id. Different builds exchange only `hello` and `welcome`, so `protocol`
  * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/browser.md).

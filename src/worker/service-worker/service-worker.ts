@@ -4,6 +4,9 @@
  *
  * A new build activates as soon as it is cached. It does not wait for open pages to close, because
  * a broken or frozen page would block the update.
+ *
+ * Files are checked against the build's hashes, so that an error page is never cached as the app.
+ * CDNs and ad blockers rewrite HTML, so the page itself only needs an element that names the build.
  */
 import { cacheNames, setCacheNameDetails } from "workbox-core";
 import {

@@ -7,6 +7,9 @@
  * it. Links carry a code or key in the URL fragment, which browsers do not send to the server. The
  * server stores only wrapped souls, indexed by the hash of their secret (src/server/web). All
  * errors are user-facing messages.
+ *
+ * Either device can show a code, but only the sender's code is a link. A link from the receiver
+ * would let a website obtain a soul with one careless click.
  */
 
 import { sha256 } from "@noble/hashes/sha2.js";

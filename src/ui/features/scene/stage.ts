@@ -4,8 +4,8 @@
  * drawing of a nara, its "creature".
  *
  * All movements are scheduled up front with the Web Animations API, so little script runs while
- * they play (docs/explanation/interface.md). With reduced motion, every animation is paused at
- * its midpoint, which yields one still picture.
+ * they play. With reduced motion, every animation is paused at its midpoint, which yields one still
+ * picture.
  */
 
 import { plain, type ShownText } from "../../../locales/phrase.ts";

@@ -253,10 +253,7 @@ const ThisDevice = () => {
   const offered = (["without-eyes", "sound", "vibration"] as const).filter(
     (flag) => flag !== "vibration" || "vibrate" in navigator,
   );
-  /**
-   * Stores the language and reloads, because the language is fixed for the lifetime of a page
-   * (docs/how-to/translating.md).
-   */
+  /** Stores the language and reloads, because the language is fixed for the lifetime of a page. */
   const chooseLanguage = (chosen: Language): void => {
     if (storeLanguage(pageStorage, chosen)) location.reload();
     else feedback.show(texts.languageNotStored);
