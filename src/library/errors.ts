@@ -11,8 +11,8 @@ import { asShownName } from "../shared/display-name.ts";
 export type BuiltInError = ErrorsOf<ServiceCommands>;
 
 /**
- * Why a built-in command has failed: a stable `code`, such as `"not-met"`, the details of that code,
- * such as `name`, and an English `message`, whose wording may change.
+ * Why a built-in command has failed. It has a stable `code`, such as `"not-met"`, the details of that
+ * code, such as `name`, and an English `message`, whose wording may change.
  *
  * @category Nara
  */

@@ -10,7 +10,8 @@ import type { Nara } from "./library-nara.ts";
 import type { NaraOptions } from "./options.ts";
 
 /**
- * Creates a nara. It does not connect until you call `start`.
+ * Creates a nara. It does not connect until you call `start`. It does what the protocol asks of a
+ * neighbour, but teases and follows trends on its own only if `setPreferences` turns that on.
  *
  * @example
  * ```js

@@ -103,7 +103,7 @@ export interface LetterEvent {
 }
 
 /**
- * A postcard. Its text is public, and anyone can send one.
+ * A postcard, whose text is public. Anyone can send one.
  *
  * @category Events
  */

@@ -61,6 +61,7 @@ export interface NaraOptions<Custom extends Service = never> {
    * Whether a new nara gets a soul whose personality ignores no events, as a monitor or a leaderboard
    * needs. By default it does, and a given or stored soul keeps its personality. With `true`, such a
    * soul is a `TypeError` if it ignores some events. With `false`, a new soul has any personality.
+   * docs/reference/protocol/events-and-ledger.md §5 says which personality ignores what.
    */
   readonly attentive?: boolean | undefined;
   /**

@@ -58,8 +58,8 @@ const declarationSchema = {
 /**
  * Declares state that derives from the ledger. Pass the result to `createNara` in `services`, and
  * read it with `view` or `watch`. It always equals a replay of the events that the nara remembers.
- * It is computed only while it is watched, or when it is read. If a function then throws, the error is logged and passed to the `onError` of `watch`, and reading this
- * part of the view throws it.
+ * It is computed only while it is watched, or when it is read. If a function then throws, the
+ * error is logged and passed to the `onError` of `watch`, and reading this part of the view throws it.
  *
  * @example
  * ```js

@@ -34,7 +34,7 @@ export type TracedEvent = EventActivity & {
 };
 
 /**
- * One entry of a batch. `atMs` is the nara's time in Unix milliseconds.
+ * One entry of the trace. `atMs` is the nara's time in Unix milliseconds.
  *
  * @category Trace
  */

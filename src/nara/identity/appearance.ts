@@ -15,7 +15,7 @@ export interface Aura {
 }
 
 /**
- * Each trait ranges from 0 to 99 (docs/reference/protocol/identity.md §3). Peers may also send 100.
+ * Three traits from 0 to 99 (docs/reference/protocol/identity.md §3). Peers may also send 100.
  *
  * @category View
  */

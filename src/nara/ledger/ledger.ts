@@ -70,7 +70,7 @@ export interface AddedEvent extends EventTrust {
 }
 
 /**
- * Why an event was removed from the ledger:
+ * Why an event was removed from the ledger.
  *
  * | reason | meaning |
  * |---|---|

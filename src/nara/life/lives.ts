@@ -41,7 +41,7 @@ import { createReportSelector } from "./report-selection.ts";
 import { createSummaryAdopter, type SummaryAdopter } from "./summary-adopter.ts";
 
 /**
- * A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never.
+ * A nara's start, restarts and uptime. Times are Unix seconds, and 0 means unknown or never.
  *
  * @category Services
  */

@@ -149,8 +149,8 @@ export interface PlazaTopic<Payload = unknown> {
 }
 
 /**
- * The declaration of one version of a kind of message, as returned by `meshRequest`, `ephemeral`
- * and `local`.
+ * The declaration of one version of a kind of message. `meshRequest`, `ephemeral` and `local`
+ * return it.
  *
  * @category Service messages
  */

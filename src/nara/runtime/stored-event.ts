@@ -86,6 +86,15 @@ export interface ServiceEvent<Payload = unknown> {
  *
  * An event reaches every nara of the village that declares its kind, also after a partition or a
  * restart. It is lost once no such nara holds it. Events are public, and their payload may take 2 KB.
+ * Each start fetches all events of the declared kinds. Even a confirmed event is lost if:
+ *
+ * - the server does not persist its residents, and restarts while no other nara holds the event
+ * - memory is full. That can also undo a removal: a moderator soon has the most events, which are
+ *   evicted first, and once a withdrawal is evicted, anybody can offer the withdrawn event again
+ * - its author is erased from the server. Running naras keep their copy until they stop
+ * - its author's name passes to another key. A server reserves the name while it stores the event,
+ *   and a relay until it exits or its registry is full
+ * - the server's clock is set back to before the event's date, and stays there for an hour
  *
  * @example
  * ```js

@@ -25,7 +25,7 @@ const colour = v.pipe(v.string(), v.regex(/^(#[0-9A-F]{6})?$/));
 const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 
 /**
- * A card is a nara's public profile: everything needed to display the nara while it is offline.
+ * A nara's public profile. It has everything needed to display the nara while it is offline.
  *
  * @category View
  */

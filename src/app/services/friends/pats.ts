@@ -19,7 +19,7 @@ import { deviceSyncService } from "../user-data/device-sync.ts";
 import { newToken } from "./mail.ts";
 
 /**
- * A pat is an anonymous greeting from someone who views this nara on a shared page or in an embed.
+ * Anonymous greetings from those who view this nara on a shared page or in an embed.
  *
  * @category View
  */
