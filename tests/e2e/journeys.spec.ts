@@ -1,4 +1,7 @@
-/** One short journey for every entry point, in every browser engine. */
+/**
+ * One short journey for every entry point, in every browser engine. A journey calls
+ * `expectNoOverflow` on each of its views.
+ */
 
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { expect } from "@playwright/test";

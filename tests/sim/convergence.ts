@@ -1,8 +1,24 @@
 /**
  * Checks promise 10 of docs/explanation/threat-model.md: 30 minutes after the last fault, beliefs
  * are right as far as a surviving, trusted nara witnessed and remembers them. The check derives a
- * lower and an upper bound for each figure from the truth (truth.ts). docs/explanation/testing.md
- * lists the sentence of the threat model from which each tolerance follows.
+ * lower and an upper bound for each figure from the truth (truth.ts).
+ *
+ * Each tolerance follows from a sentence of the threat model. `tolerances` has those for figures.
+ * Besides, the judge allows:
+ *
+ * | what | because |
+ * |---|---|
+ * | any belief about a nara that has been away for over a week | it may have expired |
+ * | any belief about a time that no trusted, surviving nara has witnessed. An equal peer counts as trusted only if the observer met it on the plaza in its first ten minutes | the promise holds only as far as one has |
+ * | an equal peer that has missed three older naras in those ten minutes to know only its own evidence | their reports may be the only ones |
+ * | a nara whose ledger was tiny, or that has no mesh address, to know and tell only its own evidence | the witness must remember, and reports travel over the mesh |
+ * | too much uptime, or a late start time, for a nara that has vanished before a heartbeat arrived | it passes for a Go nara, whose newspapers can be replayed, and whose start time is a median |
+ * | an observer that has received a newspaper under a false name to miss that nara's heartbeats, until its next hey_there, chau or howdy (meetings.ts) | the protocol lets an attacker replay a newspaper under another name |
+ * | a checkpoint to fail with fewer than five trusted voters that can fetch and keep reports | it needs enough voters |
+ *
+ * In a village, each resident must count the restarts of residents, believe the last wills that it
+ * has received, and grant five minutes after the last evidence. A page must know as much as the
+ * resident that knows least.
  */
 
 import { stashService } from "../../src/nara/services/stash/stash.ts";

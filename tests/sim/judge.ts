@@ -10,7 +10,8 @@
  * | `bound` | a ledger exceeds its capacity |
  * | `error` | a nara logs an error or throws |
  *
- * convergence.ts and memory.ts have the rules that hold once the faults have ended.
+ * convergence.ts and memory.ts have the rules that hold once the faults have ended, with their
+ * tolerances. The judge reads beliefs and ledgers only as results, so a fault cannot excuse itself.
  */
 
 import type { Crypto } from "../../src/nara/base/ports.ts";

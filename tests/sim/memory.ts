@@ -1,6 +1,5 @@
 /**
  * Checks promise 11 of docs/explanation/threat-model.md, and what naras derive from their memory.
- * docs/explanation/testing.md lists what excuses a missing event.
  *
  * | rule | broken when |
  * |---|---|
@@ -10,6 +9,17 @@
  * | `clout` | a score differs from a fresh computation from the ledger |
  * | `confidants` | a note has fewer confidants than it could have |
  * | `bookkeeping` | a ledger has too many events of one type for one nara, or for one pair |
+ *
+ * Each excuse for a missing event is a limit that the promise names:
+ *
+ * | a nara may lack | limit |
+ * |---|---|
+ * | any event, if it or the holder has no mesh address | the promise covers naras that can use the mesh |
+ * | an event that its personality ignores | personality |
+ * | an event that its full ledger, or its share for services, was seen to evict or refuse, or that was older than all interactions in its full ledger when it polled. In a village, the residents' ledgers count too | capacity |
+ * | a resident's automatic tease, if it holds two later ones with that target and reason | replacement |
+ * | in a village, a trace at the end of its day | promise 13 |
+ * | an event from before it connected, which is older than the latest 500 interactions that a resident had for it then | a page's window |
  */
 import { isDeepStrictEqual } from "node:util";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
@@ -69,6 +79,7 @@ const bounds = {
   pings: 5,
   chatter: 2,
   reports: 20,
+  // Ledgers retain this many until a checkpoint, and the judge does not track which ledger has one.
   "Go restarts": 1000,
 };
 const serviceShare = 1 / 4;

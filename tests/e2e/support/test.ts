@@ -3,6 +3,10 @@ import { test as base } from "@playwright/test";
 /**
  * Playwright's `test`, which also closes the contexts that a test has opened with `browser`. The
  * browser is shared, so their naras would otherwise keep running during later tests.
+ *
+ * Start servers in hooks or with `await using`. A test that depends on a personality uses
+ * `findSoul`, and one that counts events uses `--passive-residents`. Tag a slow test `@waiting` if
+ * it idles for about a minute or more.
  */
 export const test = base.extend<{ closeContexts: undefined }>({
   closeContexts: [

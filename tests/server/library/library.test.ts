@@ -114,7 +114,7 @@ test("a device keeps the identity", async () => {
   expect((await naraForTest({ device })).soul).toBe((await naraForTest({ device })).soul);
 });
 
-/** The thresholds of docs/tutorials/library.md. */
+/** The thresholds of docs/reference/protocol/events-and-ledger.md §5. */
 function ignoresNothing(nara: Nara): boolean {
   const { chill, agreeableness, sociability } = nara.view().me.personality;
   return chill <= 70 && agreeableness <= 80 && sociability >= 30;

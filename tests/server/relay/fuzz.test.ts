@@ -1,6 +1,16 @@
 /**
- * Fuzzes each listener of the built server (promise 4). docs/explanation/testing.md explains the
- * approach and the `FUZZ_*` variables.
+ * Fuzzes each listener of the built server (promise 4), with the inputs of mutator.ts. A run fails
+ * if the server exits, counts or logs an error, responds with status 500, or stops serving a
+ * bystander. It also fails unless more than a quarter of the inputs pass admission control.
+ *
+ * | variable | selects | default |
+ * |---|---|---|
+ * | `FUZZ_LISTENER` | keys of `listeners`, comma-separated | all |
+ * | `FUZZ_SECONDS` or `FUZZ_INPUTS` | the length of each listener's run | 500 inputs |
+ * | `FUZZ_SEED` | the inputs | 1, or a fresh seed with `FUZZ_SECONDS` |
+ * | `FUZZ_BUILD` | the build to test | `dist` |
+ *
+ * A replay repeats the same mutations, but timestamps, nonces and the residents' names differ.
  */
 import { randomInt } from "node:crypto";
 import { expect, test } from "vitest";

@@ -6,7 +6,8 @@
  * also hold what was left for it in the last week, and both it and the residents the events with which
  * it has earned clout, except the traces that a village forgets.
  *
- * The pages run only the protocol, and there is no attacker.
+ * The pages run only the protocol, and there is no attacker. On a server, a saved village goes on
+ * ageing in real time, and forgets its regulars after a week.
  */
 
 import { mkdirSync } from "node:fs";

@@ -5,6 +5,9 @@
  * would fail at random. The check therefore has two parts. In every run, our naras send nothing
  * that could mislead a Go nara about another. If the faults spare the Go naras, they must also
  * agree completely, as they do without us.
+ *
+ * Our naras must keep promise 11 and know who is online. Their figures are not judged here, because
+ * they rely on what Go naras report.
  */
 
 import { type Fault, type Schedule, victimsOf } from "../../../src/lab/faults/schedule.ts";

@@ -1,4 +1,7 @@
-/** An attacker with keys of its own, who comes once during the faults, and leaves. */
+/**
+ * An attacker with keys of its own, who comes once during the faults, and leaves. It gives naras
+ * different keys for one name, and in a village also signs in a name that the server has reserved.
+ */
 import { fromUtf8, utf8 } from "../../../src/nara/codec/utf8.ts";
 import {
   decodeSyncEvent,
