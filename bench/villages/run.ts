@@ -1,6 +1,6 @@
 /**
  * Measures the traffic that a page receives in villages of different sizes, and the traffic and CPU
- * cost of following one large plaza (docs/explanation/scale.md). The networks run in memory on a
+ * cost of following one large plaza (docs/reference/performance.md). The networks run in memory on a
  * virtual clock. Byte counts include topics, headers and bodies, but not the framing of MQTT, the
  * tunnel or TLS.
  */

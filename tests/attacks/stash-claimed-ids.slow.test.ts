@@ -1,6 +1,6 @@
 /**
  * Tests that a nara can still store and recover its note when an attacker claims its id, which
- * anybody can do (docs/explanation/events.md).
+ * anybody can do.
  */
 
 import { expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
  * Checks promise 13 of docs/explanation/threat-model.md. It repeats the rule of
- * docs/explanation/events.md, so that a change to the product cannot move it. Only the runs
+ * src/nara/events/presence-traces.ts, so that a change to the product cannot move it. Only the runs
  * that age a village last long enough to exercise it.
  *
  * | rule | broken when |

@@ -1,6 +1,6 @@
 /**
  * Every implementation of the Crypto port must accept exactly the same signatures as Go, even on an
- * engine that rejects points of small order (docs/explanation/events.md).
+ * engine that rejects points of small order.
  */
 import { Point } from "@noble/ed25519";
 import { hexToBytes } from "@noble/hashes/utils.js";

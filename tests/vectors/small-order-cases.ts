@@ -1,6 +1,6 @@
 /**
  * Computes Ed25519 signatures whose key and R both have a small order, and whose S is 0. Engines
- * differ most in these cases (docs/explanation/events.md).
+ * differ most in these cases.
  *
  * The eight points of small order are the multiples of one point T. Go accepts a signature if R is
  * the reduced encoding of [S]B − [k]A. With S = 0 and A = [a]T, this is the point [−k·a mod 8]T.

@@ -3,7 +3,7 @@
  * fallback for insecure contexts and for engines whose WebCrypto lacks Ed25519.
  *
  * Verification must accept exactly the same signatures as Go's `crypto/ed25519`, which other naras
- * use (docs/explanation/events.md).
+ * use.
  */
 import { getPublicKey, hashes, Point, sign } from "@noble/ed25519";
 import { sha512 } from "@noble/hashes/sha2.js";

@@ -1,6 +1,6 @@
 /**
  * Implements the `Crypto` port (Ed25519) for a Node process that runs many naras, with a shared
- * cache of valid signatures (docs/explanation/events.md).
+ * cache of valid signatures.
  */
 import { createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify } from "node:crypto";
 import pLimit from "p-limit";

@@ -4,7 +4,7 @@
  *
  * All naras must accept the same signatures as the Go implementation. For corner cases (points of
  * small order and unreduced encodings), engines disagree with Go and even with their own earlier
- * versions. A slower fallback therefore verifies those signatures (docs/explanation/events.md).
+ * versions. A slower fallback therefore verifies those signatures.
  */
 
 import { equalBytes } from "@noble/ciphers/utils.js";
@@ -195,7 +195,7 @@ interface Probe {
 /**
  * Test vectors that detect an engine which disagrees with Go: the two "mixed order A+1T R+1T" cases
  * of tests/vectors/ed25519.json. Go accepts only the first, whereas a cofactored verifier accepts
- * both (docs/explanation/events.md).
+ * both.
  */
 const probes: readonly Probe[] = [
   {

@@ -1,7 +1,7 @@
 /**
  * A fast path for decoding JSON that is formatted exactly as Go encodes it. Each type has a "plain
  * form": a regular expression that is about ten times faster than the general parser in
- * json-reader.ts (docs/explanation/events.md).
+ * json-reader.ts.
  *
  * A plain form matches only canonical input: fields in declaration order, exact keys, and no
  * whitespace, escapes or exponents. For such input it yields the same value as the general parser.

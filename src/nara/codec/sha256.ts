@@ -1,6 +1,6 @@
 /**
  * SHA-256 for browsers. On Node, the import `#sha256` resolves to
- * src/adapters/crypto/sha256-node.ts instead (docs/explanation/events.md). Strings are hashed
+ * src/adapters/crypto/sha256-node.ts instead. Strings are hashed
  * as UTF-8, with U+FFFD for lone surrogates.
  */
 import { sha256 as noble } from "@noble/hashes/sha2.js";

@@ -1,5 +1,5 @@
 /**
- * Tests that howdys are limited when many naras join within seconds (docs/explanation/scale.md).
+ * Tests that howdys are limited when many naras join within seconds.
  */
 import { expect, test } from "vitest";
 import type { Plaza } from "../../../src/nara/base/ports.ts";
