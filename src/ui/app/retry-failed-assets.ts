@@ -26,10 +26,6 @@ const urlOf = (file: Asset): string => ("src" in file ? file.src : file.href);
 const isOurs = (url: string): boolean =>
   url.startsWith(`${location.origin}/`) && url.includes("/assets/");
 
-/** One signal for each failed download. It is aborted if the file has arrived after all. */
-const failures: AbortSignal[] = [];
-const isBroken = (): boolean => failures.some(({ aborted }) => !aborted);
-
 /** Returns undefined if storage is blocked. A reload could then loop, and would lose drafts. */
 function countReloads(): number | undefined {
   try {
@@ -40,7 +36,7 @@ function countReloads(): number | undefined {
 }
 
 /** Reloads only once all files have arrived, which rules out the browser's offline page. */
-async function repairAndReload(): Promise<void> {
+async function repairAndReload(isBroken: () => boolean): Promise<void> {
   if (document.querySelector<HTMLInputElement>("input:read-write:focus, textarea:focus")?.value)
     throw new Error("The user is typing.");
   const files = document.querySelectorAll<Asset>("script[src], link[href]");
@@ -65,27 +61,38 @@ function showNotice(): void {
   document.querySelector(".splash noscript")?.after(notice, button);
 }
 
-function recover(signal = new AbortController().signal): void {
-  if (failures.length === 0) showNotice();
-  const isRecovering = isBroken();
-  failures.push(signal);
-  if (isRecovering) return;
-  setTimeout(() => retryDownload(repairAndReload), backoffMs(downloadBackoff, countReloads() ?? 0));
+/** Returns the function that handles a failed download. */
+function createRecovery(): (signal?: AbortSignal) => void {
+  /** One signal for each failed download. It is aborted if the file has arrived after all. */
+  const failures: AbortSignal[] = [];
+  const isBroken = (): boolean => failures.some(({ aborted }) => !aborted);
+  return (signal = new AbortController().signal) => {
+    if (failures.length === 0) showNotice();
+    const isRecovering = isBroken();
+    failures.push(signal);
+    if (isRecovering) return;
+    const delayMs = backoffMs(downloadBackoff, countReloads() ?? 0);
+    setTimeout(() => retryDownload(() => repairAndReload(isBroken)), delayMs);
+  };
 }
 
-function checkAsset({ target, type }: Event): void {
-  const isStyle = target instanceof HTMLLinkElement && target.relList.contains("stylesheet");
-  if (!(isStyle || target instanceof HTMLScriptElement) || !isOurs(urlOf(target))) return;
-  if (type === "error" || (isStyle && target.sheet?.cssRules.length === 0)) recover();
+function watchAssets(): void {
+  const recover = createRecovery();
+  const checkAsset = ({ target, type }: Event): void => {
+    const isStyle = target instanceof HTMLLinkElement && target.relList.contains("stylesheet");
+    if (!(isStyle || target instanceof HTMLScriptElement) || !isOurs(urlOf(target))) return;
+    if (type === "error" || (isStyle && target.sheet?.cssRules.length === 0)) recover();
+  };
+  onDownloadFailed(recover);
+  void watchDownload(new Promise((resolve) => addEventListener("DOMContentLoaded", resolve)));
+  document.addEventListener("error", checkAsset, true);
+  document.addEventListener("load", checkAsset, true);
+  // A truncated script fires no `error` event on its element, but throws a `SyntaxError`.
+  addEventListener("error", ({ error, filename }) => {
+    if (error instanceof SyntaxError && isOurs(filename) && document.readyState !== "complete")
+      recover();
+  });
 }
 
 openWorkerEarly();
-onDownloadFailed(recover);
-void watchDownload(new Promise((resolve) => addEventListener("DOMContentLoaded", resolve)));
-document.addEventListener("error", checkAsset, true);
-document.addEventListener("load", checkAsset, true);
-// A truncated script fires no `error` event on its element, but throws a `SyntaxError`.
-addEventListener("error", ({ error, filename }) => {
-  if (error instanceof SyntaxError && isOurs(filename) && document.readyState !== "complete")
-    recover();
-});
+watchAssets();
