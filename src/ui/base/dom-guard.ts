@@ -15,6 +15,7 @@ export * from "solid-js/web";
 
 const ownChildren = Symbol("ownChildren");
 const ownParent = Symbol("ownParent");
+const foreign = Symbol("foreign");
 
 /**
  * The records are properties of the nodes. In a `WeakMap`, each entry would keep the next key
@@ -24,13 +25,9 @@ interface GuardedNode extends Node {
   /** The children after Solid's last update, each with its text if it is a text node. */
   [ownChildren]?: ReadonlyMap<Node, string | null>;
   [ownParent]?: Node;
+  /** A third party has added the node, which stays in the DOM, like a password manager's button. */
+  [foreign]?: true;
 }
-
-/**
- * Nodes that third parties have added and that are left in the DOM, such as a password manager's
- * button.
- */
-const foreignNodes = new WeakSet<Node>();
 
 export function template(...source: Parameters<typeof solid.template>): () => Element {
   const clone = solid.template(...source);
@@ -90,7 +87,7 @@ function remember(parent: GuardedNode): void {
     child !== null;
     child = child.nextSibling
   ) {
-    if (foreignNodes.has(child)) continue;
+    if (child[foreign]) continue;
     children.set(child, child.nodeValue);
     child[ownParent] = parent;
   }
@@ -119,7 +116,7 @@ function restore(parent: GuardedNode): void {
   const own = [...(parent[ownChildren] ?? [])].filter(([child]) => isOwnChild(parent, child));
   const isUntouched =
     own.every(([child, text], at) => parent.childNodes[at] === child && child.nodeValue === text) &&
-    [...parent.childNodes].slice(own.length).every((child) => foreignNodes.has(child));
+    [...parent.childNodes].slice(own.length).every((child: GuardedNode) => child[foreign]);
   if (isUntouched || parent[ownChildren] === undefined) return;
 
   const focused = document.activeElement;
@@ -128,7 +125,7 @@ function restore(parent: GuardedNode): void {
     // A foreign text node or non-empty element is a replacement for the original nodes, so it is
     // removed. An empty foreign element is moved to the end, where it does not disturb Solid.
     if (child instanceof Element && !child.hasChildNodes())
-      foreignNodes.add(parent.appendChild(child));
+      parent.appendChild<GuardedNode>(child)[foreign] = true;
     else child.remove();
   }
   own.forEach(([child, text], at) => {
