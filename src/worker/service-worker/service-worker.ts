@@ -148,18 +148,21 @@ async function activate(): Promise<void> {
 self.addEventListener("install", (event) => event.waitUntil(install()));
 self.addEventListener("activate", (event) => event.waitUntil(activate()));
 
-/**
- * The ledger that the previous build's nara exported. It is held until a page of this build
- * collects it.
- */
-let memories: Blob | undefined;
+function handleMessages(): void {
+  /**
+   * The ledger that the previous build's nara exported. It is held until a page of this build
+   * collects it.
+   */
+  let memories: Blob | undefined;
+  self.addEventListener("message", (event) => {
+    const message = event.data as ToServiceWorker;
+    if (message.type === "store-missing") event.waitUntil(storeMissing());
+    if (message.type === "hold-memories") memories = message.memories;
+    if (message.type === "collect-memories") {
+      event.ports[0]?.postMessage(memories);
+      memories = undefined;
+    }
+  });
+}
 
-self.addEventListener("message", (event) => {
-  const message = event.data as ToServiceWorker;
-  if (message.type === "store-missing") event.waitUntil(storeMissing());
-  if (message.type === "hold-memories") memories = message.memories;
-  if (message.type === "collect-memories") {
-    event.ports[0]?.postMessage(memories);
-    memories = undefined;
-  }
-});
+handleMessages();
