@@ -35,6 +35,7 @@ interface IngressDeps extends Pick<RelayContext, "metrics" | "boundaryAt"> {
   readonly clientIps: ClientIps;
   readonly rules: Pick<RequestRules, "validate">;
   readonly forward: Routes["fromOutside"];
+  readonly closeSignals: WeakMap<Socket, AbortSignal>;
 }
 
 const statusOfCancel: Readonly<Record<CancelReason, number>> = {
@@ -103,7 +104,7 @@ export async function forwardExchange(
   // Go's discovery calls the bare host, and would take any response for a nara at that address.
   if (!isLabel(label)) return reject(421, "no nara has this address");
 
-  const signal = closeSignalOf(response.req.socket);
+  const signal = closeSignalOf(deps, response.req.socket);
   const result = await chargeRequest(clientIp, body.length, (onProgress) =>
     deps.forward(label, clientIp, head, body, { signal, onProgress }),
   );
@@ -176,13 +177,11 @@ function responseHeaders({ head: { fields }, body }: TunnelResponse): OutgoingHt
 const typeOf = (fields: HeadFields): string =>
   fields.find(([name]) => name === "content-type")?.[1] ?? plainText;
 
-const closeSignals = new WeakMap<Socket, AbortSignal>();
-
 /**
  * An HTTP/1.1 client cancels by closing its connection, so the requests of a connection share one
  * signal. This saves about 5 µs per request.
  */
-function closeSignalOf(socket: Socket): AbortSignal {
+function closeSignalOf({ closeSignals }: IngressDeps, socket: Socket): AbortSignal {
   const known = closeSignals.get(socket);
   if (known !== undefined) return known;
   const controller = new AbortController();

@@ -7,6 +7,7 @@
  * Outside naras are those that are connected to no server of this cluster.
  */
 
+import type { Socket } from "node:net";
 import type { BootstrapPeer, ErasedNaras, RelayStatus } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import { isGoAddress } from "../../nara/mesh/wire/protocol.ts";
@@ -140,7 +141,8 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
   });
   outside.onChange(connected.updateAll);
   deps.uplink?.onHealthChange(connected.updateAll);
-  const ingress = { ...deps, forward: routes.fromOutside };
+  const closeSignals = new WeakMap<Socket, AbortSignal>();
+  const ingress = { ...deps, forward: routes.fromOutside, closeSignals };
   const meshServer = createMeshServer(ingress, () => outside.recordTraffic("inbound"));
   const directoryOf: Relay["directoryOf"] = (requester, bootstrapPeers) =>
     directoryFor({ ...deps, connected, announced, bootstrapPeers }, requester);
