@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { afterEach, expect, test, vi } from "vitest";
 import { ok } from "../../nara/base/result.ts";
-import { acceptEncodingGzip, contentEncodingGzip } from "../../tunnel/content-coding.ts";
+import { contentEncodingGzip } from "../../tunnel/content-coding.ts";
 import { withCompression } from "./tunnel-compression.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -33,11 +33,10 @@ test("a body that would cost extra for its expansion is sent plain", async () =>
   const sentBytes: number[] = [];
   const request = withCompression(async (_head, body) => {
     sentBytes.push(body.length);
-    return ok({ head: { status: 200, fields: [acceptEncodingGzip] }, body: new Uint8Array() });
+    return ok({ head: { status: 200, fields: [] }, body: new Uint8Array() });
   });
   const hex = Buffer.from(randomBytes(5000).toString("hex"));
-  for (const body of [new Uint8Array(), hex, new Uint8Array(10_000)])
-    await request(head, body, options);
-  expect(sentBytes[1]).toBeLessThan(7000);
-  expect(sentBytes[2]).toBe(10_000);
+  for (const body of [hex, new Uint8Array(10_000)]) await request(head, body, options);
+  expect(sentBytes[0]).toBeLessThan(7000);
+  expect(sentBytes[1]).toBe(10_000);
 });

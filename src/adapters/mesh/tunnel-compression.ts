@@ -13,13 +13,10 @@ import { transformBytes } from "../transform-bytes.ts";
 
 /** Wraps the requests of one connection, so that callers see only plain bodies. */
 export function withCompression(request: Tunnel["request"]): Tunnel["request"] {
-  // Safari has the compression streams only from version 16.4.
-  if (typeof DecompressionStream === "undefined") return request;
-  let relayAcceptsGzip = false;
   return async (plainHead, plainBody, options) => {
     const { length } = plainBody;
     const gzipped =
-      relayAcceptsGzip && length >= gzipLimits.minBytes && length <= gzipLimits.requestBytes
+      length >= gzipLimits.minBytes && length <= gzipLimits.requestBytes
         ? await transformBytes(plainBody, new CompressionStream("gzip"), length)
         : undefined;
     const accepting = withField(plainHead, acceptEncodingGzip);
@@ -28,13 +25,10 @@ export function withCompression(request: Tunnel["request"]): Tunnel["request"] {
       : request(accepting, plainBody, options));
     if (!response.ok) return response;
     const { head, body } = response.value;
-    relayAcceptsGzip ||= hasField(head, acceptEncodingGzip);
     const plain = hasField(head, contentEncodingGzip)
       ? await transformBytes(body, new DecompressionStream("gzip"), options.maxResponseBytes)
       : ok(body);
-    const fields = head.fields.filter(
-      ([name]) => name !== acceptEncodingGzip[0] && name !== contentEncodingGzip[0],
-    );
+    const fields = head.fields.filter(([name]) => name !== contentEncodingGzip[0]);
     return plain.ok ? ok({ head: { ...head, fields }, body: plain.value }) : plain;
   };
 }

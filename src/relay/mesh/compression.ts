@@ -36,9 +36,8 @@ export function withCompression(route: SendRequest, clientIp: ClientIp): SendReq
     }
   };
   /** Peers can make many responses arrive at once, so each is compressed in a task of its own. */
-  const scheduleCompression = async ({ head, body }: TunnelResponse): Promise<TunnelResponse> => {
-    // RFC 7694: this header tells the nara that it may compress its requests.
-    const plain = { head: withField(head, acceptEncodingGzip), body };
+  const scheduleCompression = async (plain: TunnelResponse): Promise<TunnelResponse> => {
+    const { body } = plain;
     if (body.length < gzipLimits.minBytes || body.length > gzipLimits.responseBytes) return plain;
     const hold = clientIp.hold();
     try {

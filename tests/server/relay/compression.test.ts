@@ -64,8 +64,6 @@ test("a nara that does not accept gzip gets the plain response", async () => {
 test("the tunnel client returns plain bodies, and limits their plain size", async () => {
   const carol = await relay.join("carol");
   const request = { method: "POST", target: "/dm", headers: new Map(), body: Buffer.from(text) };
-  // Only the second request is compressed.
-  expect(await carol.fetchText(echo, request)).toBe(`200 ${text}`);
   expect(await carol.fetchText(echo, request)).toBe(`200 ${text}`);
   const limits = { deadlineMs: 60_000, maxBodyBytes: text.length - 1 };
   expect(await carol.client.send(`http://${echo}`, request, limits)).toMatchObject({
