@@ -12,6 +12,8 @@ declare class TextDecoder {
   decode(bytes?: Uint8Array | Uint16Array, options?: { readonly stream: boolean }): string;
 }
 
+declare function btoa(binary: string): string;
+
 declare class AbortSignal {
   static any(signals: readonly AbortSignal[]): AbortSignal;
   readonly aborted: boolean;

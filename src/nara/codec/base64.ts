@@ -1,6 +1,7 @@
 /**
  * Standard base64 (RFC 4648 §4). The decoder accepts exactly the input that Go's decoder accepts
- * (docs/reference/protocol/identity.md, section "Traps").
+ * (docs/reference/protocol/identity.md, section "Traps"). `@scure/base` rejects some of that input,
+ * and a decoder based on `atob` takes up to twice as long.
  */
 
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
@@ -11,23 +12,16 @@ const sextets: Uint8Array = (() => {
   return table;
 })();
 
+/** Engines limit the number of arguments in a call. */
+const chunkBytes = 8192;
+
 /** Encodes `bytes` with padding. */
 export function encodeBase64(bytes: Uint8Array): string {
-  let text = "";
-  let index = 0;
-  for (; index + 2 < bytes.length; index += 3) {
-    const group =
-      (byteAt(bytes, index) << 16) | (byteAt(bytes, index + 1) << 8) | byteAt(bytes, index + 2);
-    text += letter(group >> 18) + letter(group >> 12) + letter(group >> 6) + letter(group);
-  }
-  if (index + 1 === bytes.length) {
-    const group = byteAt(bytes, index) << 16;
-    text += `${letter(group >> 18)}${letter(group >> 12)}==`;
-  } else if (index + 2 === bytes.length) {
-    const group = (byteAt(bytes, index) << 16) | (byteAt(bytes, index + 1) << 8);
-    text += `${letter(group >> 18)}${letter(group >> 12)}${letter(group >> 6)}=`;
-  }
-  return text;
+  let binary = "";
+  // Spreading the bytes would be slower, and `subarray` would move a small array off the heap.
+  for (let start = 0; start < bytes.length; start += chunkBytes)
+    binary += Reflect.apply(String.fromCharCode, undefined, bytes.slice(start, start + chunkBytes));
+  return btoa(binary);
 }
 
 /**
@@ -111,8 +105,6 @@ function fill(bytes: Uint8Array, letters: string): boolean {
 const lastSextet = 63;
 const sextetAt = (letters: string, index: number): number =>
   sextets[letters.charCodeAt(index)] ?? invalid;
-const byteAt = (bytes: Uint8Array, index: number): number => bytes[index] ?? 0;
-const letter = (sextet: number): string => alphabet.charAt(sextet & 63);
 
 /**
  * Returns the offset at which Go's decoder fails, or undefined if `text` is valid. Go's error
