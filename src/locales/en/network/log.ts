@@ -24,11 +24,6 @@ const channels: ReadonlyMap<string, string> = new Map([
   ["sync", "in someone's memories"],
 ]);
 
-function ordinal(count: number): string {
-  const isTeen = count % 100 >= 11 && count % 100 <= 13;
-  return `${count}${(!isTeen && { 1: "st", 2: "nd", 3: "rd" }[count % 10]) || "th"}`;
-}
-
 /** Replace the sentences of `events` where those do not name the observer, or explain a term. */
 const reports: Partial<EventSentences> = {
   goodbye: ({ actor }) => phrase`${actor} says chau (goodbye)`,
@@ -86,7 +81,7 @@ export const log = {
     backfill: "from way back",
   },
   restart: (count: number) =>
-    count > 1 ? `for the ${ordinal(count)} time` : "there's a first time for everything",
+    count > 1 ? `for the ${common.ordinal(count)} time` : "there's a first time for everything",
   checkpoint: (restarts: number, hours: number) =>
     `${counted(restarts, "restart")}, ${hours || "under 1"} h awake`,
   /** `distance` is a latency class from 0 (nearest) to 4 (farthest). */
