@@ -10,8 +10,6 @@ const minuteMs = 60_000;
 /** Over a longer time, a pixel is about a minute or more. */
 const maxSpanInSecondsMs = 3 * 3_600_000;
 
-export type StripScale = ReturnType<typeof scaleOf>;
-
 export function scaleOf({ fromMs, toMs, counts, hasForgotten }: TimelineView) {
   const barMs = Math.max(1, toMs - fromMs) / counts.length;
   const minMs = Math.max(0, fromMs - (hasForgotten ? forgottenBars * barMs : 0));
