@@ -1,7 +1,4 @@
-/**
- * Test doubles for `PageStorage`: one that stores in memory, and one for a browser that denies
- * access to storage.
- */
+/** A test double for `PageStorage` that stores in memory. */
 import { createPageStorage, type PageStorage } from "../browser/page-storage.ts";
 
 export function createInMemoryPageStorage(): PageStorage {
@@ -14,10 +11,3 @@ export function createInMemoryPageStorage(): PageStorage {
     },
   });
 }
-
-export const createDeniedPageStorage = (): PageStorage =>
-  createPageStorage({
-    get localStorage(): Storage {
-      throw new Error("forbidden");
-    },
-  });
