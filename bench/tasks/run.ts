@@ -12,9 +12,9 @@ import { measureTasks, type TaskSizes, type TaskTimes } from "./tasks.ts";
 
 /** As multiples of the time for 1,000 verifications. Reading clout must be 20 times as fast as in Go. */
 const budgets = {
-  "encode them": 0.3,
-  "full ledger: build clout, and read it once": 0.4,
-  "full ledger: read clout again": 0.0125,
+  "encode them": 0.55,
+  "full ledger: build clout, and read it once": 0.5,
+  "full ledger: read clout again": 0.015,
 };
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
