@@ -1,5 +1,5 @@
 /** The app behind real nginx and Caddy with a cookie login. */
-import { expect, type Locator, type Page } from "@playwright/test";
+import { type Browser, expect, type Locator, type Page } from "@playwright/test";
 import {
   nginxProxyPass,
   nginxUpgrade,
@@ -117,18 +117,33 @@ test("the app is installable behind a login", async ({ openBrowser }) => {
   expect(await devTools.send("Page.getInstallabilityErrors")).toEqual({ installabilityErrors: [] });
 });
 
-test("an invitation survives the login, whose site never sees it", async ({
-  page,
-  browser,
-}, testInfo) => {
-  await using site = await startPrivateSite("Caddy", singleSignOn);
+/** Returns the fragment of a new invitation's link. */
+async function createInvitation(browser: Browser): Promise<string> {
   const inviter = await browser.newPage();
   await visitAfterBirth(inviter, server.url);
   await openView(inviter, "/invite");
   const field = inviter.getByRole("textbox", { name: "Invitation link" });
   await expect(field).toHaveValue(/#./);
-  const { hash } = new URL(await field.inputValue());
+  return new URL(await field.inputValue()).hash;
+}
 
+test("a first visit keeps its invitation if the form passes the fragment on", async ({
+  page,
+  browser,
+}) => {
+  const style = { ...singleSignOn, keepsFragment: true };
+  await using site = await startPrivateSite("Caddy", style);
+  await page.goto(`${site.url}/accept${await createInvitation(browser)}`);
+  await button(page, "Enter").click();
+  await expect(page.getByText("wants to be your friend.")).toBeVisible({ timeout: 60_000 });
+});
+
+test("an invitation survives the login, whose site never sees it", async ({
+  page,
+  browser,
+}, testInfo) => {
+  await using site = await startPrivateSite("Caddy", singleSignOn);
+  const hash = await createInvitation(browser);
   await install(page, site.url);
   await site.expireLogin();
   await page.goto(`${site.url}/accept${hash}`);

@@ -9,11 +9,16 @@ export interface LoginStyle {
   readonly formAt?: `/${string}` | "another site";
   /** The path that sets the cookie. */
   readonly callback: string;
+  /** Whether the form passes the URL's fragment on, as docs/how-to/hosting.md advises. */
+  readonly keepsFragment?: boolean;
 }
 
 /** The service responds with 204 to a valid session, and otherwise with what the user must see. */
 export async function startLoginService(siteUrl: string, style: LoginStyle) {
   let session = 1;
+  const script = style.keepsFragment
+    ? "<script>document.forms[0].action += location.hash</script>"
+    : "";
   const server = createServer(({ url = "", headers }, response) => {
     const path = String(headers["x-forwarded-uri"] ?? url);
     const query = new URL(path, siteUrl).searchParams;
@@ -22,7 +27,7 @@ export async function startLoginService(siteUrl: string, style: LoginStyle) {
     const showForm = (status: number) =>
       response.writeHead(status, { "content-type": "text/html" }).end(
         `<form action="${siteUrl}${style.callback}"><input type="hidden" name="next" value="${next}">
-        <button name="code" value="secret">Enter</button></form>`,
+        <button name="code" value="secret">Enter</button></form>${script}`,
       );
     response.setHeader("cache-control", "no-store");
     if (query.has("code")) {
