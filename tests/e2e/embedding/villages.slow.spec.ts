@@ -324,6 +324,7 @@ test("a visitor brings their own nara to the website, controls it from its own p
   await expect(iframeOn(page).getByRole("button", { name: shortName(name) })).toHaveCount(0);
   await confirmation.getByRole("button", { name: "Let's go" }).click();
   await expect(iframeOn(page).getByRole("button", { name: shortName(name) })).toBeVisible();
+  await expect(own.locator(".landscape .house:visible"), "houses behind the text").toHaveCount(0);
   await own.getByRole("button", { name: "Go home" }).click();
   await expect(iframeOn(page).getByRole("button", { name: shortName(name) })).toHaveCount(0);
   expect(await openOwnPage(confirmation, server.url)).toBe(name);
