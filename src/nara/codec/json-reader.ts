@@ -7,7 +7,7 @@
  * the end.
  */
 import { maxDepth, maxEntries, maxFrameBytes, maxStringBytes } from "../base/limits.ts";
-import { utf8Length, wellFormed } from "./utf8.ts";
+import { utf8Length } from "./utf8.ts";
 
 /** The parse errors. Each is also a `DropReason` (base/drops.ts). */
 export type JsonError =
@@ -139,7 +139,7 @@ export function readString(reader: JsonReader): string {
   }
   reader.position = end + 1;
   const raw = text.slice(start, end);
-  const value = copyText(plain ? raw : wellFormed(unescaped(reader, raw)));
+  const value = copyText(plain ? raw : unescaped(reader, raw).toWellFormed());
   if (value.length * 3 > limits.stringBytes && utf8Length(value) > limits.stringBytes) {
     failJson(reader, "too_long");
     return "";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compareUtf8, fromUtf8, utf8, utf8Length, wellFormed } from "./utf8.ts";
+import { compareUtf8, fromUtf8, utf8, utf8Length } from "./utf8.ts";
 
 const fromHex = (hex: string): string => fromUtf8(new Uint8Array(Buffer.from(hex, "hex")));
 
@@ -17,8 +17,7 @@ test("a byte order mark stays in the text", () => {
 });
 
 test("lone surrogates become replacement characters, and pairs are kept", () => {
-  expect(wellFormed("a\ud800b\ud83e\udd8a\udc00")).toBe("a\ufffdb\ud83e\udd8a\ufffd");
-  expect(fromUtf8(utf8("\ud800"))).toBe("\ufffd");
+  expect(fromUtf8(utf8("a\ud800b\ud83e\udd8a\udc00"))).toBe("a\ufffdb\ud83e\udd8a\ufffd");
 });
 
 test("text survives an encode/decode round trip", () => {
@@ -51,8 +50,7 @@ test("texts are compared by their bytes", () => {
 test("invalid bytes never throw, and decode to well-formed text", () => {
   fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
-      const text = fromUtf8(bytes);
-      expect(wellFormed(text)).toBe(text);
+      expect(fromUtf8(bytes).isWellFormed()).toBe(true);
     }),
   );
 });

@@ -26,10 +26,6 @@ export function fromUtf8(bytes: Uint8Array): string {
   return text.includes("\ufffd") ? decodeInvalidUtf8(bytes) : text;
 }
 
-/** Returns `text` with every lone surrogate replaced by U+FFFD. */
-export const wellFormed = (text: string): string =>
-  /\p{Surrogate}/u.test(text) ? text.replace(/\p{Surrogate}/gu, "\ufffd") : text;
-
 /** Returns the UTF-8 size of `text` in bytes, without encoding it. */
 export function utf8Length(text: string): number {
   let length = text.length;

@@ -11,6 +11,7 @@
  * The relay tests the outbound direction with pings of its own, which harm nobody. The inbound
  * direction can only be tested by announcing addresses, which harms Go naras if it fails. Hence the
  * long backoff. Only Go naras count as evidence, because a firewall may treat another relay differently.
+ * Their gossip can restore a withdrawn address, for five minutes after it was announced.
  */
 
 import { isDeepStrictEqual } from "node:util";

@@ -278,5 +278,5 @@ function withHopAt(card: Postcard, index: number, change: (hop: Hop) => Hop): Po
 
 function bare(_key: string, value: unknown): unknown {
   if (typeof value === "bigint") return String(value);
-  return typeof value === "string" ? value.replace(/\p{Surrogate}/gu, "\ufffd") : value;
+  return typeof value === "string" ? value.toWellFormed() : value;
 }
