@@ -1,7 +1,4 @@
-/**
- * Implements the `Plaza` port for browsers: MQTT over the standard WebSocket API
- * (docs/explanation/browser.md).
- */
+/** Implements the `Plaza` port for browsers: MQTT over the standard WebSocket API. */
 
 import type { Duplex, Writable } from "node:stream";
 import { concatBytes } from "@noble/hashes/utils.js";
@@ -102,8 +99,7 @@ export function createFailingPlaza(failure: PlazaClosed): Plaza {
 }
 
 /**
- * Adapts a browser WebSocket to the stream interface that mqtt.js expects
- * (docs/explanation/browser.md).
+ * Adapts a browser WebSocket to the stream interface that mqtt.js expects.
  *
  * The stream that ships with mqtt.js defers writes with a timer. When the last page closes, the
  * browser may terminate the worker before that timer fires, and the nara's chau would be lost. This

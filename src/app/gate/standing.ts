@@ -21,7 +21,7 @@
 
 /**
  * How the server has its users see strangers, meaning naras that are neither friends nor residents
- * (`--strangers`, docs/how-to/hosting.md).
+ * (`--strangers`).
  */
 export const strangerPolicies = ["shown", "folded", "hidden"] as const;
 export type StrangerPolicy = (typeof strangerPolicies)[number];

@@ -1,4 +1,4 @@
-/** Describes events for dashboards (docs/reference/protocol/ui-and-api.md §b, event table). */
+/** Describes events for dashboards, with the words of Go's web API. */
 
 import { goFixed } from "../codec/go-format.ts";
 import { factsOf } from "../events/event-facts.ts";

@@ -217,7 +217,7 @@ export const optionTable = {
   strangers: {
     value: strangerPolicies.join("|"),
     defaultValue: defaultStrangerPolicy,
-    help: "how to display postcards (short messages) from strangers, meaning naras that are neither the user's friends nor residents; shown: in full; folded: collapsed until tapped; hidden: hide their postcards and nicknames, and reject their friend requests",
+    help: "how to display the free text of strangers, meaning naras that are neither the user's friends nor residents; shown: in full; folded: collapsed until tapped; hidden: hide their text and nicknames, and reject their friend requests",
     schema: v.picklist(strangerPolicies, "must be shown, folded or hidden"),
   },
   sync: {

@@ -1,6 +1,6 @@
 /**
  * Determines which domains belong together: the secondary domains of `--public-url`, and the two
- * spellings of an embedding website (docs/how-to/hosting.md).
+ * spellings of an embedding website.
  */
 import { isPublicOrigin } from "../../relay/base/network-address.ts";
 import type { Domains } from "../../shared/server-contract.ts";

@@ -207,8 +207,7 @@ const config = v.object({ plaza: v.string() });
 const timeoutMs = 3_000;
 
 /**
- * Fetches `config.json`, which is deployed next to a statically hosted page and names its broker
- * (docs/how-to/hosting.md).
+ * Fetches `config.json`, which is deployed next to a statically hosted page and names its broker.
  *
  * @returns the broker URL, which is not validated yet
  */

@@ -84,7 +84,7 @@ function reloadOutdatedPage(): void {
  * Some browsers show a prompt, so this does nothing until the user has interacted with the page.
  */
 function requestPersistentStorage(): void {
-  if (!navigator.userActivation?.hasBeenActive) return;
+  if (!navigator.userActivation.hasBeenActive) return;
   navigator.storage?.persist?.().catch(() => {
     // Best effort: the storage stays evictable, but the user can still export the soul.
   });

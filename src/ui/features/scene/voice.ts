@@ -11,7 +11,7 @@ import type { News } from "./scenes.ts";
 export interface Device {
   readonly document: Pick<Document, "visibilityState">;
   readonly navigator: {
-    readonly userActivation?: Pick<UserActivation, "hasBeenActive">;
+    readonly userActivation: Pick<UserActivation, "hasBeenActive">;
     vibrate?(pattern: number[]): boolean;
   };
   readonly AudioContext: new () => AudioContext;
@@ -59,8 +59,7 @@ export const createVoice = (device: Device, flags: Pick<PageFlags, "has">): Voic
     const { document, navigator } = device;
     // Browsers block sound and vibration until the user has interacted with the page (user
     // activation).
-    const isUntouched = navigator.userActivation?.hasBeenActive === false;
-    if (document.visibilityState === "hidden" || isUntouched) return;
+    if (document.visibilityState === "hidden" || !navigator.userActivation.hasBeenActive) return;
     if (flags.has("vibration")) navigator.vibrate?.([...vibrationsMs[cue]]);
     if (flags.has("sound")) play(tonesOf(cue, temper));
   };
