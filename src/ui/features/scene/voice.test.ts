@@ -73,7 +73,8 @@ test("neither plays nor vibrates while the page is hidden or has no user activat
 
 test("a browser without vibration still plays tones, and each temper has its own pitch", () => {
   const { heard, device, flags } = setUp("sound", "vibration");
-  const voice = createVoice({ ...device, navigator: {} }, flags);
+  const { userActivation } = device.navigator;
+  const voice = createVoice({ ...device, navigator: { userActivation } }, flags);
   for (const temper of ["calm", "shy", "proud", "lively"] as const) voice("pat", temper);
   expect(new Set(heard.pitchesHz).size).toBe(4);
 });
