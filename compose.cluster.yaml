@@ -6,7 +6,8 @@
 # A third server needs a service like server-2, and an entry in UPSTREAMS.
 #
 # To move here from compose.yaml, run this instead. Keep the old options, above all --residents and
-# --village-size, in an override file, and append that to COMPOSE_FILE after a colon.
+# --village-size, under server-1 and server-2 in a new override file, and append that to
+# COMPOSE_FILE after a colon.
 #
 #     docker compose --file compose.cluster.yaml build
 #     docker compose --file compose.cluster.yaml up --detach nats-1 nats-2 nats-3
