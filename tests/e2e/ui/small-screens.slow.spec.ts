@@ -25,6 +25,10 @@ test("the settings and the Network page fit a narrow phone, even at 200 % text s
     await expect(page.getByRole("tab", { name, selected: true })).toBeVisible();
     expect(await overflowPxOf(page.locator(".dashboard")), name).toBe(0);
   }
+  await page.getByRole("tab", { name: "Events" }).click();
+  await page.getByRole("slider").press("Home");
+  await expect(page.locator(".rewind-caption")).toBeVisible();
+  expect(await overflowPxOf(page.locator(".rewind header")), "rewound").toBe(0);
   await openView(page, "/settings?network");
   await expect(page.getByRole("heading", { name: "Event ledger" })).toBeInViewport();
   expect(await overflowPxOf(page.getByRole("dialog"))).toBe(0);
