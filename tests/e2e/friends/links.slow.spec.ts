@@ -4,11 +4,12 @@
  */
 import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
-import { shortName, timeline, visitAfterBirth } from "../support/nara-page.ts";
+import { shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+// Only a nara of another village can be patted. A neighbour gets a wave instead.
+const server = serverForAllTests("--residents", "1", "--passive-residents", "--village-size", "1");
 
 const newPhone = async (browser: Browser, userAgent?: string): Promise<Page> => {
   const viewport = { width: 390, height: 800 };
@@ -26,19 +27,21 @@ async function createInvitation(browser: Browser): Promise<string> {
   return link;
 }
 
-test("a new user pats an offline nara and sends a friend request", async ({ browser, request }) => {
+test("a user pats an offline nara and sends a friend request", async ({ browser, request }) => {
   const ana = await newPhone(browser);
   const name = await visitAfterBirth(ana, server.url);
   await expect
     .poll(async () => (await request.get(`${server.url}/card/${name}.png`)).status())
     .toBe(200);
+  const ben = await newPhone(browser);
+  await visitAfterBirth(ben, server.url);
+  await expect(ben.locator(".hill > li").first()).toBeVisible();
   await ana.close({ runBeforeUnload: true });
 
-  const ben = await newPhone(browser);
   await ben.goto(`${server.url}/embed/${name}`);
   await expect(ben.getByText("asleep")).toBeVisible();
   await ben.goto(`${server.url}/nara/${name}`);
-  await expect(ben.getByRole("dialog").getByText("Asleep right now.")).toBeVisible();
+  await expect(ben.getByRole("dialog").getByText("asleep", { exact: true })).toBeVisible();
   await button(ben, "Pat").click();
   await expect(ben.getByText(`${shortName(name)} will find out`)).toBeVisible();
   await button(ben, "Ask to be friends").click();
@@ -48,8 +51,10 @@ test("a new user pats an offline nara and sends a friend request", async ({ brow
 
   const back = await ana.context().newPage();
   await back.goto(server.url);
+  const news = back.getByRole("region", { name: "While you were away" });
+  await expect(news).toContainText("patted you");
+  await news.getByRole("button", { name: "Dismiss" }).click();
   await expect(offer(back)).toBeVisible();
-  await expect(timeline(back).filter({ hasText: "patted you" }).first()).toBeVisible();
   expect(await axeViolationsOf(back)).toEqual([]);
   await button(back, "Accept").click();
   await expect(back).toHaveURL(/\/letters\//);

@@ -49,6 +49,7 @@ const numberIn = (text: string): number => Number.parseFloat(text.replace("−",
 
 async function findInLog(page: Page, words: string, sentence: string) {
   await page.getByLabel("Search events").fill(words);
+  await expect(page.getByRole("status").filter({ hasText: /^\d+ found$/ })).toBeVisible();
   return page.getByRole("log").getByRole("listitem").filter({ hasText: sentence });
 }
 
@@ -88,7 +89,8 @@ for (const { name, matches, notes, blindSpot, ownOpinion = /^thanks to postcards
       await page.keyboard.press("Escape");
       await navigateTo(page, "Network");
       const postcard = await findInLog(page, `came home ${name}`, `came home to ${name}`);
-      await expect(postcard.filter({ hasText: notes.postcard })).toBeVisible();
+      await postcard.getByRole("button").click();
+      await expect(page.locator(".log-row.nested", { hasText: notes.postcard })).toBeVisible();
       const row = await findInLog(page, `${name} teases`, `${name} teases`);
       await expect(row.filter({ hasText: notes.tease }).first()).toBeVisible();
       await expect(row.locator(".log-sentence").first()).toHaveCSS("text-decoration-line", "none");

@@ -27,18 +27,18 @@ const authorCount = 40;
 const liar = "citizen-39";
 
 /**
- * Creates `count` events by forty naras, one every 30 seconds, ending an hour ago. Every nara
- * stores all of these events, whatever its personality. Each author reports four restarts of
- * `subject`, except `liar`, which reports 900.
+ * Creates `count` events by forty naras, one every three seconds, ending an hour ago. Every nara
+ * stores all of these events, whatever its personality, as long as they are less than a day old.
+ * Each author reports four restarts of `subject`, except `liar`, which reports 900.
  */
 export function createMemoryDump(count: number, subject: string, nowMs: number): MemoryDump {
   const authors = Array.from({ length: authorCount }, (_, index) =>
     createAuthor(`citizen-${index}`),
   );
   const authorAt = (index: number) => authors[index % authorCount]!;
-  const firstMs = nowMs - 3_600_000 - count * 30_000;
+  const firstMs = nowMs - 3_600_000 - count * 3000;
   const events = Array.from({ length: count }, (_, index): SyncEvent => {
-    const tsNs = nsOfMs(firstMs + index * 30_000);
+    const tsNs = nsOfMs(firstMs + index * 3000);
     const author = authorAt(index);
     if (index < authorCount) {
       return author.sign("hey-there", tsNs, { From: author.name, PublicKey: author.publicKey });
