@@ -127,13 +127,17 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
   const { me, clock, offlineTracker, timeoutMsFor } = deps;
   const changed = new Set<string>();
   const toRead = new Set<string>();
-  /** An index of the naras with `hasGoStatus`. It may list further ones until it is next read. */
+  /** An index of the tracked naras with `hasGoStatus`. It may list some of ours until it is next read. */
   const goNames = new Set<string>();
+  const onRemoved = (name: string): void => {
+    changed.add(name);
+    goNames.delete(name);
+  };
   const entries = createTieredStore<StoredLife>({
     max: capacity,
     tierOf: (name) => (name === me ? "bootstrap" : deps.tierOf(name)),
     onlineMsOf: ({ folded }) => creditedMsOf(folded),
-    onEvicted: (name) => changed.add(name),
+    onEvicted: onRemoved,
   });
   const nowMs = (): number => msOf(clock.nowNs());
 
@@ -284,7 +288,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
       changed.add(name);
     },
     forget(name: string): void {
-      if (entries.get(name) !== undefined) changed.add(name);
+      if (entries.get(name) !== undefined) onRemoved(name);
       entries.delete(name);
     },
     /** Does the scheduled reads, compacts old evidence, and detects timeouts. */
