@@ -84,6 +84,8 @@ export function createHazyPast(deps: HazyPastDeps): HazyPast {
     hasExpired(msOf(event.tsNs)) ? withoutTraces(event, context) : event;
 
   ledger.onAdd(({ event }) => {
+    // Until something has been swept, the next sweep reads the whole ledger anyway.
+    if (cleanUntilNs === 0n) return;
     if (embedsKey(event) || event.kind === "checkpoint") renewed.add(targetOf(event));
   });
 
@@ -100,7 +102,7 @@ export function createHazyPast(deps: HazyPastDeps): HazyPast {
         cleanUntilNs = 0n;
         return false;
       }
-      if (cleanUntilNs > 0n) ledger.expire(names.flatMap(ledger.about));
+      ledger.expire(names.flatMap(ledger.about));
       // The wall clock decides, because it also runs while a device sleeps.
       if (Math.abs(nowMs() - sweptAtMs) < traceSweepMs) return false;
       sweptAtMs = nowMs();
