@@ -52,7 +52,6 @@ export function createHazyPastJudge(truth: Truth, { count, report }: RuleLog) {
   };
 
   return {
-    hasPerson,
     /** Returns whether promise 13 lets a nara lack an event. */
     mayHaveForgotten: (name: string, event: SyncEvent): boolean =>
       ageMsOf(event) >= earliestExpiryMs && isTraceAt(name, event),

@@ -167,13 +167,9 @@ export function createMemoryJudge(
   };
 
   const checkClout = (nara: SimulatedNara, nowS: number): void => {
-    const { projections, trust } = nara.instance().runtime;
+    const { projections, trust, hazyPast: ownPast } = nara.instance().runtime;
     const { clout } = projections;
-    const fresh = createClout(
-      nara.identity,
-      trust,
-      () => (name) => (hazyPast.hasPerson(nara.name, [name]) ? "person" : "resident"),
-    );
+    const fresh = createClout(nara.identity, trust, ownPast.forgetting);
     for (const event of ledgerOf(nara).events()) fresh.add(event);
     const [believed, computed] = [clout.scores(nowS), fresh.scores(nowS)];
     for (const name of new Set([...believed.keys(), ...computed.keys()])) {
