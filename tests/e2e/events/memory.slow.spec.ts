@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { startBroker } from "../support/broker.ts";
 import { recordLongTasks, scrollToEnd } from "../support/long-tasks.ts";
-import { createMemoryDump, type MemoryDump } from "../support/memory-dump.ts";
+import { createListedDump, createMemoryDump } from "../support/memory-dump.ts";
 import {
   firstNeighbourName,
   importDump,
@@ -45,23 +45,16 @@ async function importEvents(page: Page, dump: string): Promise<void> {
   await importDump(page, dump);
 }
 
-/** Opens a page, waits for a neighbour, and imports `length` events. */
-async function openWithEvents(
-  page: Page,
-  length: number,
-): Promise<MemoryDump & { readonly neighbour: string }> {
-  await visitAfterBirth(page, server.url);
-  const neighbour = await firstNeighbourName(page);
-  const imported = createMemoryDump(length, neighbour, Date.now());
+/** Imports a dump of `length` events into a ledger that has room for them. */
+async function importAll(page: Page, dump: string, length: number): Promise<void> {
   const panel = await openMemorySettings(page);
   await panel.getByLabel("Size").selectOption("medium");
   await expect(panel.getByText("of 80 000 events")).toBeVisible();
   await page.keyboard.press("Escape");
-  await importEvents(page, imported.dump);
+  await importEvents(page, dump);
   const summary = `${length / 1000} 000 imported, 0 already known, 0 rejected.`;
   await expect(panel.getByText(summary)).toBeVisible({ timeout: 120_000 });
   await page.keyboard.press("Escape");
-  return { ...imported, neighbour };
 }
 
 test("all 20 000 events can be scrolled through without long tasks, and the keyboard jumps to either end", async ({
@@ -69,7 +62,8 @@ test("all 20 000 events can be scrolled through without long tasks, and the keyb
 }) => {
   // The test renders hundreds of frames, which takes two minutes on two slow cores.
   test.setTimeout(360_000);
-  const imported = await openWithEvents(page, largeCount);
+  await visitAfterBirth(page, server.url);
+  await importAll(page, createListedDump(largeCount, Date.now()), largeCount);
   await openView(page, "/network");
   await expect(logPanel(page).getByText(/from 20\s\d{3} events/)).toBeVisible();
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
@@ -80,8 +74,7 @@ test("all 20 000 events can be scrolled through without long tasks, and the keyb
   const longTasks = await stop();
   expect(frames.length).toBeGreaterThan(200);
   expect(longTasks.filter((ms) => ms > 200)).toEqual([]);
-  const oldest = imported.events[0]!;
-  await expect(rows(page).last()).toContainText(`${shortName(oldest.emitter)} says hey there`);
+  await expect(rows(page).last()).toContainText("citizen-0 says hey there");
   // Read both attributes atomically, because a new event changes both.
   const { position, size } = await rows(page)
     .last()
@@ -89,19 +82,20 @@ test("all 20 000 events can be scrolled through without long tasks, and the keyb
       position: Number(row.getAttribute("aria-posinset")),
       size: Number(row.getAttribute("aria-setsize")),
     }));
-  // Each event has a row of its own, except that the 40 reports of a restart share 8 rows.
-  expect(position).toBeGreaterThanOrEqual(largeCount - 40 + 8);
+  expect(position).toBeGreaterThanOrEqual(largeCount);
   expect(size).toBe(position);
   expect((await allOf(rows(page))).length).toBeLessThan(60);
 
   await list(page).press("Home");
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
   await page.keyboard.press("End");
-  await expect(rows(page).last()).toContainText(`${shortName(oldest.emitter)} says hey there`);
+  await expect(rows(page).last()).toContainText("citizen-0 says hey there");
 });
 
 test("the list is filtered by kind and by name", async ({ page }) => {
-  const imported = await openWithEvents(page, smallCount);
+  await visitAfterBirth(page, server.url);
+  const imported = createMemoryDump(smallCount, await firstNeighbourName(page), Date.now());
+  await importAll(page, imported.dump, smallCount);
   const [name, other] = [imported.names[7]!, imported.names[9]!];
   const countTeases = (nara: string): number =>
     imported.events.filter(

@@ -85,6 +85,31 @@ export function createTeaseDump(count: number, nowMs: number): string {
   return [...dumpLines([heyThere, ...teases])].join("");
 }
 
+/**
+ * Creates `count` events that each have a row in the log, which hides sightings of strangers. Forty
+ * naras arrive, the first a day before the others, and then tease each other.
+ */
+export function createListedDump(count: number, nowMs: number): string {
+  const authors = Array.from({ length: authorCount }, (_, index) =>
+    createAuthor(`citizen-${index}`),
+  );
+  const events = Array.from({ length: count }, (_, index) => {
+    const { name, publicKey, sign } = authors[index % authorCount]!;
+    const target = authors[(index + 1) % authorCount]!.name;
+    return index < authorCount
+      ? sign("hey-there", nsOfMs(nowMs - (index === 0 ? 3 : 2) * dayMs + index * 180_000), {
+          From: name,
+          PublicKey: publicKey,
+        })
+      : sign(
+          "social",
+          nsOfMs(nowMs - (count - index) * 3000),
+          userTeasePayload(name, target, "comeback"),
+        );
+  });
+  return [...dumpLines(events)].join("");
+}
+
 function createAuthor(name: string) {
   const seed = createHash("sha256").update(name).digest();
   const keyPair = createServerCrypto(createNobleCrypto()).keyPair(seed);
