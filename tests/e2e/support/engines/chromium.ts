@@ -18,7 +18,10 @@ export async function startChromium(
       const sessions = new Map<Frame, CDPSession>();
       const setScreen = async ({ width, height, fontSize }: ScreenSettings): Promise<void> => {
         await page.setViewportSize({ width, height });
-        for (const frame of [page.mainFrame(), ...(await findEmbeds())]) {
+        const embeds = await findEmbeds();
+        // Until its document arrives, an iframe is blank, and still in the process of its page.
+        for (const embed of embeds) await embed.waitForURL(/^http/, { waitUntil: "commit" });
+        for (const frame of [page.mainFrame(), ...embeds]) {
           const session = sessions.get(frame) ?? (await context.newCDPSession(frame));
           sessions.set(frame, session);
           await session.send("Page.setFontSizes", { fontSizes: { standard: fontSize } });
