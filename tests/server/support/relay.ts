@@ -281,6 +281,7 @@ export async function startRelay(
     connectRaw,
     handshake,
     openRawTunnel,
+    reachableAt,
     join,
     metric,
     connectToPlaza,

@@ -145,12 +145,17 @@ const sendRequest: SendInput = (attempt) =>
 const sendResponse: SendInput = (attempt) =>
   withTunnel(attempt, async (tunnel) => {
     const path = "/echo";
-    const called = httpRequest(tunnel.address, { path, from: attempt.from }).catch(() => undefined);
-    const request = await within(
-      responseTimeoutMs(true),
+    const address = attempt.relay.reachableAt(tunnel.address, tunnel.village);
+    const called = httpRequest(address, { path, from: attempt.from }).catch(() => undefined);
+    const request = await Promise.race([
       tunnel.nextFrame((frame) => frame.type === "request" && frame.head.target === path),
-    );
-    if (request === undefined) return "limited";
+      called.then(() => undefined),
+    ]);
+    if (request === undefined) {
+      const { status = 0, text = "no response" } = (await called) ?? {};
+      if (outcomeOfResponse(status, text) === "limited") return "limited";
+      throw new Error(`A valid request did not reach ${address}: ${text}`);
+    }
     const { frames, isIntact } = mutate(attempt.input, (m) => {
       const fields = [
         ["content-type", m.text("application/json")],
