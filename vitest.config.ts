@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { setTestEnvironment } from "./tests/support/environment.ts";
@@ -61,6 +62,10 @@ const projects = {
     exclude: [slowTests, smokeTest],
     globalSetup,
     ...workerOptions,
+    // One more than the cores, because these tests wait for real timers for a third of their time.
+    // Vitest requires a group of its own for that.
+    maxWorkers: availableParallelism() + 1,
+    sequence: { groupOrder: 1 },
   },
   // npm run test:slow
   slow: { include: [`{src,tests}/${slowTests}`], exclude: [slowNetworkTests], globalSetup },
@@ -82,7 +87,8 @@ const timeouts = {
  * Without a cache, Vitest starts the largest files first. These are small but slow, and would
  * otherwise run last, beside an idle core.
  */
-const longestFiles = /\/(regressions|scenarios\.slow|relay\/fuzz|attacks\/clout)\.test\.ts$/;
+const longestFiles =
+  /\/(regressions|random-faults|scenarios\.slow|relay\/fuzz|attacks\/clout)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

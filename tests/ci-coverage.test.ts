@@ -30,7 +30,7 @@ const uses = rowsOf(read("docs/explanation/testing.md"), "use");
 
 /** Splits shell text into commands, and replaces npm scripts and suites with their own commands. */
 function commandsIn(text: string): string[] {
-  return text.split(/\n|&&/).flatMap((line) => {
+  return text.split(/\n|&+/).flatMap((line) => {
     const command = line.trim().replace(/^npx /, "");
     const script = scripts[/^npm (?:run )?(\S+)$/.exec(command)?.[1] ?? ""];
     if (script !== undefined) return commandsIn(script);
