@@ -1,0 +1,3 @@
+import { testNewKeys } from "./clout-scenario.ts";
+
+testNewKeys(1000);
