@@ -102,6 +102,26 @@ test("a friend has the last nickname that has arrived, by whichever way", {
   );
 });
 
+test("the village knows the nickname in a letter, however soon its author leaves", async () => {
+  const { open, close, done, clock, residents, ana, anaKey, ...first } = await startFriends();
+  await close(first.ben);
+  const pausesMs = fc.array(fc.nat(6000), { minLength: 1, maxLength: 3 });
+  for (const [visit, pauses] of fc.sample(pausesMs, { seed: 1, numRuns: 8 }).entries()) {
+    const ben = await open("ben");
+    for (const [index, ms] of pauses.entries()) {
+      await clock.pass({ ms });
+      await done(ben.setPreferences({ nickname: `Ben ${visit} ${index}` }), 0.1);
+    }
+    const { nickname } = ben.view().preferences;
+    await done(ben.writeLetter(anaKey, "hello"), 0.3);
+    await close(ben);
+
+    for (const { view } of residents)
+      expect(view().neighbours.find(({ name }) => name === "ben")?.nickname).toBe(nickname);
+    expect(ana.view().friends.all).toMatchObject([{ nickname }]);
+  }
+});
+
 test("only a page lists a friend whom no neighbour knows, unless it is blocked or removed", async () => {
   const { open, close, done, benKey, ...first } = await startFriends();
   for (const nara of [first.ben, first.ana, ...first.residents]) await close(nara);

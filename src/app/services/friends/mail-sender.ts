@@ -39,6 +39,11 @@ export function createMailSender(
   });
   const conversations = indexConversations(userData);
   const mailbox = createMailbox(nara, sync, myCard);
-  const outbox = createOutbox(nara, { mailbox, conversations, myCard });
+  /** The village must not describe this nara by an older nickname than its mail (current-card.ts). */
+  const cardForMail = (): NaraCard => {
+    presence.flushNickname();
+    return myCard();
+  };
+  const outbox = createOutbox(nara, { mailbox, conversations, myCard: cardForMail });
   return { nara, myCard, conversations, mailbox, outbox };
 }

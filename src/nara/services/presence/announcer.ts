@@ -47,7 +47,7 @@ import type { Neighbourhood } from "./neighbourhood.ts";
 import { createNewspaperPublisher, type NewspaperPublisher } from "./newspaper-publisher.ts";
 import type { OwnState } from "./own-state.ts";
 
-export interface Announcer extends Pick<NewspaperPublisher, "shareNickname"> {
+export interface Announcer extends Pick<NewspaperPublisher, "shareNickname" | "flushNickname"> {
   /** Handles the hey_there of a nara, which may know nothing about this nara. */
   neighbourArrived(name: string, meshIp: string): void;
   /** Handles a hey_there with which a running nara has returned from an outage. */
@@ -367,5 +367,6 @@ export function createAnnouncer(
       });
     },
     shareNickname: newspapers.shareNickname,
+    flushNickname: newspapers.flushNickname,
   };
 }

@@ -33,6 +33,8 @@ export interface NewspaperPublisher {
    * Call this every second.
    */
   shareNickname(nickname: string): void;
+  /** Publishes a changed nickname now, instead of when the throttle allows it. */
+  flushNickname(): void;
 }
 
 /** The delay between the first hey_there and the first newspaper (presence-and-life.md §3). */
@@ -70,13 +72,15 @@ export function createNewspaperPublisher(
   let publishedNickname: string | undefined;
   let lastNewspaperMs = 0;
   let hasNewcomer = false;
+  let isHeld = false;
   /** Defined while a retraction is being repeated. */
   let retractUntilMs: number | undefined;
 
   const publish = (): void => {
     lastNewspaperMs = clock.monotonicMs();
     const waitMs = heartbeats.breakSilence();
-    if (waitMs > 0) {
+    isHeld = waitMs > 0;
+    if (isHeld) {
       nara.after(waitMs, publish);
       return;
     }
@@ -130,6 +134,11 @@ export function createNewspaperPublisher(
         onlineCount * nicknameIntervalMs.perNeighbour,
       );
       if (clock.monotonicMs() - lastNewspaperMs >= intervalMs) publish();
+    },
+    flushNickname(): void {
+      const { nickname, readOnly } = nara.settings.preferences;
+      if (!hasStarted || isHeld || readOnly || !nara.plaza.isOpen()) return;
+      if (nickname !== (publishedNickname ?? "")) publish();
     },
   };
 }

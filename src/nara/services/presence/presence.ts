@@ -190,6 +190,7 @@ export const presenceService = builtInService({
       recentReports: reporter.recent,
       canGossipHeartbeat: announcer.canGossipHeartbeat,
       noteCaller: announcer.noteCaller,
+      flushNickname: announcer.flushNickname,
       mayReportToGo: reporter.mayReportToGo,
       hasReportsForGo: reporter.hasReportsForGo,
       releaseReportsForGo: reporter.releaseReportsForGo,
