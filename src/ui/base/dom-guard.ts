@@ -7,6 +7,9 @@
  * module records the children that Solid gave each element, and restores them just before Solid
  * updates that element. The browser then translates the updated element again. Other elements stay
  * translated.
+ *
+ * Browsers blur an element that moves in the DOM, so the module also returns the focus to it, for
+ * example when a list is reordered.
  */
 import { createRenderEffect, type JSX } from "solid-js";
 import * as solid from "solid-js/web";
@@ -58,9 +61,11 @@ export function insert(parent: Element, content: unknown, marker?: Node | null):
       // Until the first write, the element is a new clone that nobody else has seen.
       if (!isNew && !parent.isConnected) reattach(parent);
       if (!isNew) restore(parent);
+      const focused = isNew ? null : document.activeElement;
       current = solid.insert(parent, value, marker, current);
       written = value;
       remember(parent);
+      returnFocus(focused);
     }
   };
   write(content);
@@ -134,6 +139,11 @@ function restore(parent: GuardedNode): void {
     // Restore descendants too, because translation moves words between the elements of a sentence.
     restore(child);
   });
+  returnFocus(focused);
+}
+
+/** Has no effect on an element that has left the document. */
+function returnFocus(focused: Element | null): void {
   if (focused instanceof HTMLElement && focused !== document.activeElement)
     focused.focus({ preventScroll: true });
 }

@@ -224,8 +224,7 @@ export const OnlineStatus = (props: {
 };
 
 /**
- * Restores the focus after a card has moved within its section or to another one, because browsers
- * blur an element that is moved in the DOM or replaced.
+ * Restores the focus after a card has moved to another section, which renders it anew.
  *
  * @param layout changes whenever cards may move
  */
