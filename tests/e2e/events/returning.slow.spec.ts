@@ -6,7 +6,7 @@ import {
   firstNeighbourName,
   openView,
   passIntroduction,
-  shortName,
+  shownNameOn,
   skipNamePrompt,
   visit,
 } from "../support/nara-page.ts";
@@ -126,7 +126,7 @@ test("a tease that arrived while the page was hidden is news on return, but a li
 
   await other.getByRole("button", { name: /^Wave/ }).click();
   const diary = page.getByRole("region", { name: "Diary" });
-  await expect(diary).toContainText(`${shortName(otherName)} waves at you`);
+  await expect(diary).toContainText(`${await shownNameOn(page, otherName)} waves at you`);
   await expect(news).toBeHidden();
 });
 
