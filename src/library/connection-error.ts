@@ -16,7 +16,7 @@ import { connectionErrors } from "../shared/connection-errors.ts";
  * | `busy` | The server is busy, and the nara's turn did not come within `timeoutMs` |
  * | `rejected` | One side refused the handshake, for example because the server is full, the password is wrong, or the server is not a nara server. The message says why |
  * | `name-taken` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
- * | `incompatible` | The server uses another version of the protocol |
+ * | `incompatible` | The library and the server have versions that cannot work together. The message says which to upgrade |
  * | `erased` | This nara has been deleted from the server |
  * | `stopped` | Before the nara had connected, `stop` was called, or another tab or device took it over |
  *

@@ -12,6 +12,7 @@ import {
   parseWelcome,
   respondToChallenge,
 } from "./handshake.ts";
+import { tunnelVersion } from "./version.ts";
 
 const crypto = createNobleCrypto();
 const alice = { name: "alice", id: "A1ice", keyPair: crypto.keyPair(new Uint8Array(32).fill(1)) };
@@ -81,8 +82,14 @@ test("a nara responds only to a challenge with the dialled host, the right time 
   expect(respond(encodeChallenge({ ...challenge, timeMs: nowMs + 90_000 }))).toMatchObject({
     error: "this clock is 90 s behind the relay's",
   });
-  const next = JSON.stringify({ ...JSON.parse(encodeChallenge(challenge)), versions: [1] });
-  expect(respond(next)).toMatchObject({ error: "the relay speaks another version" });
+  const errorAt = (version: number) =>
+    respond(JSON.stringify({ ...JSON.parse(encodeChallenge(challenge)), versions: [version] }));
+  expect(errorAt(tunnelVersion - 1)).toMatchObject({
+    error: expect.stringMatching(/server is older\. Upgrade it.*browser\.js/),
+  });
+  expect(errorAt(tunnelVersion + 1)).toMatchObject({
+    error: expect.stringMatching(/Upgrade the nara-tab library.*browser\.js/),
+  });
   const short = encodeChallenge({ ...challenge, nonce: new Uint8Array(8) });
   expect(respond(short)).toMatchObject({ ok: false });
 });
@@ -91,7 +98,9 @@ test("invalid handshake messages are rejected without throwing", () => {
   const texts = fc.oneof(
     fc.string(),
     fc.json(),
-    fc.json().map((text) => `{"version":3,"name":${text},"id":${text},"key":${text}}`),
+    fc
+      .json()
+      .map((text) => `{"version":${tunnelVersion},"name":${text},"id":${text},"key":${text}}`),
   );
   fc.assert(
     fc.property(texts, (text) => {
@@ -100,9 +109,9 @@ test("invalid handshake messages are rejected without throwing", () => {
       expect(parseWelcome(text).ok).toBe(false);
     }),
   );
-  expect(parseChallengeResponse(`{"version":3${" ".repeat(5_000)}}`, challenge, nowMs).ok).toBe(
-    false,
-  );
+  expect(
+    parseChallengeResponse(`{"version":${tunnelVersion}${" ".repeat(5_000)}}`, challenge, nowMs).ok,
+  ).toBe(false);
 });
 
 test("a welcome must carry the nara's address, village, bootstrap peers and session key", () => {

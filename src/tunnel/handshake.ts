@@ -21,6 +21,7 @@ import { err, ok, type Result } from "../nara/base/result.ts";
 import { keySchema, parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
+import { findVersionMismatch, tunnelVersion, versionParameter } from "./version.ts";
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
@@ -32,8 +33,6 @@ export const erasedReason = "this nara has been erased";
 export const signedOffReason = "the server has stopped";
 /** The close reason when the server's store fails during a handshake. */
 export const storeFailureReason = "the server's storage is unavailable";
-/** The protocol version. It also covers the frame format (frames.ts). */
-const tunnelVersion = 3;
 /**
  * The same tolerance as for signed mesh requests
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
@@ -49,8 +48,6 @@ export const tunnelGraceMs = 30_000;
  */
 export const maxHandshakeBytes = 4 * 1024;
 const nonceBytes = 32;
-/** The error when the relay does not support this protocol version. */
-export const otherVersionReason = "the relay speaks another version";
 /**
  * The number of the default village. Go naras always join it, and other naras join it until it is
  * full.
@@ -111,10 +108,11 @@ export interface VillagePreference {
 }
 
 /**
- * Returns the query in which a nara states the `host:port` that it has dialled. The relay needs it
- * for the challenge, and a proxy may rewrite the headers.
+ * Returns the query in which a nara states its version, and the `host:port` that it has dialled. The
+ * relay needs that for the challenge, and a proxy may rewrite the headers.
  */
-export const dialledHostQuery = (host: string): string => `?host=${host}`;
+export const tunnelQuery = (host: string): string =>
+  `?host=${host}&${versionParameter}=${tunnelVersion}`;
 
 export interface Challenge {
   /** 32 random bytes for this challenge only. */
@@ -175,7 +173,7 @@ const base64Of = (byteCount: number) =>
 const singleLine = v.regex(/^[^\n\r]*$/);
 
 export const challengeSchema = v.object({
-  versions: v.array(v.unknown()),
+  versions: v.array(v.number()),
   nonce: base64Of(nonceBytes),
   host: v.string(),
   time: wholeNumber(1),
@@ -243,6 +241,10 @@ export const encodeWelcome = ({
     session: sessionKey ? encodeBase64(sessionKey) : null,
   });
 
+/** Returns why this release cannot work with the relay that has sent a challenge, if it cannot. */
+export const findMismatchWith = ({ versions }: v.InferOutput<typeof challengeSchema>) =>
+  findVersionMismatch({ nara: tunnelVersion, server: Math.max(...versions) });
+
 /**
  * Validates a challenge, and returns the signed response as JSON. Returns an error if the challenge
  * is malformed, or has the wrong version, host or time.
@@ -260,8 +262,9 @@ export function respondToChallenge(
 ): Result<string> {
   const challenge = parseMessage(challengeSchema, text);
   if (challenge === undefined) return err("the server at this address is not a relay");
-  const { versions, nonce, host, time } = challenge;
-  if (!versions.includes(tunnelVersion)) return err(otherVersionReason);
+  const { nonce, host, time } = challenge;
+  const mismatch = findMismatchWith(challenge);
+  if (mismatch !== undefined) return err(mismatch);
   if (host !== dialledHost) return err("host mismatch in the relay's challenge");
   const skewMs = nowMs - time;
   if (Math.abs(skewMs) > maxClockSkewMs) {

@@ -40,12 +40,10 @@ import {
   toFieldText,
 } from "../../tunnel/frames.ts";
 import {
-  dialledHostQuery,
   displacedReason,
   erasedReason,
   firstVillage,
   type NameRefusal,
-  otherVersionReason,
   parseNameRefusal,
   parseOwnedName,
   parseTunnelStatus,
@@ -56,6 +54,7 @@ import {
   type TunnelStatus,
   tunnelGraceMs,
   tunnelProtocol,
+  tunnelQuery,
   type VillagePreference,
   type Welcome,
 } from "../../tunnel/handshake.ts";
@@ -76,6 +75,7 @@ import {
   type TunnelResponse,
   tunnelLimits,
 } from "../../tunnel/tunnel.ts";
+import { isVersionMismatch } from "../../tunnel/version.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 import { withCompression } from "./tunnel-compression.ts";
 
@@ -146,10 +146,7 @@ export interface TunnelClient extends MeshTransport {
   nameRefusal(): NameRefusal | undefined;
   /** If the name is taken, returns the next name that the nara's key already owns, if any. */
   ownedName(): string | undefined;
-  /**
-   * Returns whether the relay speaks another version of the tunnel protocol, in which case this
-   * client needs an update.
-   */
+  /** Returns whether the tunnel is closed because the server has another version. */
   needsUpdate(): boolean;
   /**
    * Skips the current backoff delay, but not the retry time of a server that is busy or has signed
@@ -288,7 +285,7 @@ export function createTunnelClient(
     isErased: () => lastError === erasedReason,
     nameRefusal: () => parseNameRefusal(lastError, settings.identity),
     ownedName: () => parseOwnedName(lastError, settings.identity),
-    needsUpdate: () => lastError === otherVersionReason,
+    needsUpdate: () => isVersionMismatch(lastError),
     lastCloseReason: () => lastCloseReason,
     onChange: changes.add,
     reconnectNow: () => {
@@ -339,7 +336,7 @@ function openTunnel(
   };
   let socket: WebSocket;
   try {
-    socket = open(new URL(dialledHostQuery(new URL(url).host), url).href, tunnelProtocol);
+    socket = open(new URL(tunnelQuery(new URL(url).host), url).href, tunnelProtocol);
   } catch {
     clock.after(0, () => onEnded(`${url} is not the address of a relay`));
     return onEnded;

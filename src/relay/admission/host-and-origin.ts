@@ -64,6 +64,8 @@ export interface RequestRules {
    * That is `Origin`, or a public URL if a proxy has rewritten that header.
    */
   findPageOrigin(headers: IncomingHttpHeaders, statedPort: string): URL | undefined;
+  /** Returns whether `Origin` is this server's, rather than another website's or absent. */
+  isFromOwnPage(headers: IncomingHttpHeaders): boolean;
 }
 
 export interface RequestRulesDeps extends Pick<RelayContext, "warn" | "metrics"> {
@@ -236,6 +238,7 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
       const advice = `${denial} ${askForAddress(sent.origin)}`;
       return void warn("web", listed.length === 0 ? forwardedPortAdvice : advice);
     },
+    isFromOwnPage: ({ origin = "", host = "" }) => isOwnPage(origin, host),
     requestedHost({ host = "", origin = "" }, dialledHost) {
       // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always connects to
       // the server that served the page.

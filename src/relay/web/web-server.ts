@@ -52,6 +52,7 @@ import { type IngressTarget, recipientInPath } from "../mesh/ingress.ts";
 import type { PlazaSettings, RelayPlaza } from "../plaza/plaza.ts";
 import { createDiagnosticsRoute, type DiagnosticsDeps, echoNonce } from "./diagnostics.ts";
 import { errorPage } from "./static-pages.ts";
+import { checkVersion } from "./version-check.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
 export interface WebServerDeps extends RelayContext {
@@ -242,6 +243,9 @@ function createUpgrade({
     if (limitError !== undefined) return void tryLater(limitError);
     const admit = validateHandshake(request, plaza);
     if (!admit.ok) return void accept((connection) => closeWithError(connection, admit.error));
+    const mismatch = isTunnel ? checkVersion({ rules, warn }, request, clientIp) : undefined;
+    if (mismatch !== undefined)
+      return void accept(({ close }) => close(closeCode.policy, mismatch));
     const enter = () => accept(admit.value);
     // A visitor waits only once, for its tunnel. Other MQTT clients know no retry time.
     if (plaza?.audience === "visitors") return void enter();
@@ -287,6 +291,6 @@ function webSocketServer(
 
 export const pathOf = ({ url = "" }: IncomingMessage): string => url.split("?", 1)[0] ?? "";
 
-/** Reads the `dialledHostQuery` of a tunnel. */
+/** Reads the host in a `tunnelQuery`. */
 const dialledHostOf = ({ url = "" }: IncomingMessage): string | undefined =>
   new URLSearchParams(url.split("?")[1]).get("host")?.match(/^[\w.:[\]-]{1,261}$/)?.[0];

@@ -11,7 +11,12 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { kb, limits } from "../../relay/base/limits.ts";
 import { serverHeader } from "../../shared/proxies.ts";
 import { parseBusyReason } from "../../tunnel/busy-reason.ts";
-import { challengeSchema, dialledHostQuery, tunnelProtocol } from "../../tunnel/handshake.ts";
+import {
+  challengeSchema,
+  findMismatchWith,
+  tunnelProtocol,
+  tunnelQuery,
+} from "../../tunnel/handshake.ts";
 import type { ProbeResponse, ProbeResult, ProbeSocket } from "./client.ts";
 import type { Deployment } from "./deployment.ts";
 import { explainResult, hostRemedy } from "./explanations.ts";
@@ -19,7 +24,7 @@ import { fail, pass, skip, type Verdict, warn } from "./verdict.ts";
 
 export async function checkTunnel({ client, settings }: Deployment): Promise<Verdict> {
   const { host } = new URL(settings.origin);
-  const socket = await client.connect(`/tunnel${dialledHostQuery(host)}`, tunnelProtocol);
+  const socket = await client.connect(`/tunnel${tunnelQuery(host)}`, tunnelProtocol);
   if (!socket.ok) return judgeFailedUpgrade("/tunnel", socket.error);
   const message = await socket.value.receive();
   socket.value.close();
@@ -27,11 +32,14 @@ export async function checkTunnel({ client, settings }: Deployment): Promise<Ver
   const challenge = parseJsonAs(challengeSchema, String(message.value));
   if (challenge === undefined)
     return fail("/tunnel leads to another service. Forward it to the server.");
-  return challenge.host === host
+  if (challenge.host !== host)
+    return fail(
+      `/tunnel identifies itself as ${challenge.host}, so naras refuse it. ${hostRemedy} It must forward Origin and the query string too.`,
+    );
+  const mismatch = findMismatchWith(challenge);
+  return mismatch === undefined
     ? pass("The WebSocket at /tunnel works.")
-    : fail(
-        `/tunnel identifies itself as ${challenge.host}, so naras refuse it. ${hostRemedy} It must forward Origin and the query string too.`,
-      );
+    : warn(`/tunnel works, but not with the library of this doctor's version: ${mismatch}.`);
 }
 
 export async function checkPlaza(deployment: Deployment): Promise<Verdict> {

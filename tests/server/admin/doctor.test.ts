@@ -87,6 +87,14 @@ test.each(["/", "/nara-worker.js"])("a policy at %s that blocks WebSockets fails
   expect(output).toMatch(/FAIL headers .*blocks ws:.*default-src http:/);
 });
 
+test("a server of another version gets a warning with the remedy", async () => {
+  const gateway = await startGateway((await start(["--data-dir", "off"])).url);
+  onTestFinished(gateway.stop);
+  gateway.changeTunnelVersion();
+  const { output } = await doctor([gateway.url, "--quick"]);
+  expect(output).toMatch(/warn tunnel [\s\S]*server\s+is\s+older/);
+});
+
 test("no check passes if the server is down", async () => {
   const { code, output } = await doctor([`http://127.0.0.1:${await freePort()}`]);
   expect(code).toBe(1);

@@ -1,7 +1,7 @@
 /** An operator who follows the log's advice once gets a refused page to work. */
 import { once } from "node:events";
 import { expect, test } from "vitest";
-import { tunnelProtocol } from "../../../src/tunnel/handshake.ts";
+import { tunnelProtocol, tunnelQuery } from "../../../src/tunnel/handshake.ts";
 import { serverForTest } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";
 import { openWebSocket } from "../support/plaza-client.ts";
@@ -13,7 +13,7 @@ const [own, other] = ["https://nara.example", "https://blog.example"];
 /** Sends the requests of a page, with the headers as they leave the proxy. */
 async function visit(options: readonly string[], headers: Headers, isOwnPage: boolean, env = {}) {
   const server = await serverForTest(options.join(" "), { ...inProcess, env });
-  const at = "/tunnel?host=nara.example";
+  const at = `/tunnel${tunnelQuery("nara.example")}`;
   const { socket, closed } = openWebSocket(server, { at, headers }, tunnelProtocol);
   const isChallenged = once(socket, "message").then(() => true);
   const results = [await Promise.race([closed.then(() => false), isChallenged])];

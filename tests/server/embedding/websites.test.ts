@@ -9,7 +9,8 @@ import { createServer, type TlsOptions } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import { listen } from "../../../src/adapters/plaza/testing/test-broker.ts";
 import { previewVillage } from "../../../src/shared/server-contract.ts";
-import { tunnelProtocol } from "../../../src/tunnel/handshake.ts";
+import { tunnelProtocol, tunnelQuery } from "../../../src/tunnel/handshake.ts";
+import { tunnelVersion } from "../../../src/tunnel/version.ts";
 import { writeTestCertificate } from "../support/certificate.ts";
 import {
   apiPortsOf,
@@ -40,7 +41,8 @@ const own = `127.0.0.1:${server.port}`;
  * Opens a tunnel, and returns "challenge", or the close code and reason if the server rejects it.
  */
 async function startOfTunnel(target: { readonly port: number }, route: ConnectOptions) {
-  const { socket, closed } = openWebSocket(target, { at: "/tunnel", ...route }, tunnelProtocol);
+  const at = `/tunnel?version=${tunnelVersion}`;
+  const { socket, closed } = openWebSocket(target, { at, ...route }, tunnelProtocol);
   const first = await Promise.race([closed, once(socket, "message").then(() => "challenge")]);
   socket.terminate();
   return first;
@@ -104,8 +106,10 @@ test.each<[Record<string, string>, number, string]>([
 });
 
 test("a nara that states the host that it has dialled gets a challenge only for one of ours", async () => {
-  expect(await startOfTunnel(server, { at: "/tunnel?host=two.example" })).toBe("challenge");
-  expect(await startOfTunnel(server, { at: "/tunnel?host=evil.example" })).toEqual({
+  expect(await startOfTunnel(server, { at: `/tunnel${tunnelQuery("two.example")}` })).toBe(
+    "challenge",
+  );
+  expect(await startOfTunnel(server, { at: `/tunnel${tunnelQuery("evil.example")}` })).toEqual({
     code: 1008,
     reason: expect.stringContaining("--public-url"),
   });

@@ -241,7 +241,17 @@ async function naraWithRelay(serve: (socket: WebSocket, host: string) => void): 
 }
 
 test.each([
-  [1008, "the relay speaks another version", "incompatible"],
+  // Servers of other releases send these texts.
+  [
+    1008,
+    "the server is newer. Upgrade the nara-tab library to its version, and replace a website's copy of browser.js",
+    "incompatible",
+  ],
+  [
+    1008,
+    "the server is older. Upgrade it, or use its version of the nara-tab library and of a website's copy of browser.js",
+    "incompatible",
+  ],
   [1008, "this nara has been erased", "erased"],
   [1008, "no naras today", "rejected"],
   [1011, "internal error", "unreachable"],

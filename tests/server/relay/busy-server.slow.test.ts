@@ -2,19 +2,22 @@
 import { expect, onTestFinished, test } from "vitest";
 import { createNara } from "../../../src/library/node.ts";
 import { busyReason, parseBusyReason } from "../../../src/tunnel/busy-reason.ts";
+import { tunnelVersion } from "../../../src/tunnel/version.ts";
 import { createTunnelProxy } from "../../e2e/support/tunnel-proxy.ts";
 import { attacker } from "../support/bystander.ts";
 import { joinPlaza, openWebSocket } from "../support/plaza-client.ts";
 import { startRelay, until } from "../support/relay.ts";
 
+const tunnel = `/tunnel?version=${tunnelVersion}`;
+
 test.for([
-  ["the server", "/tunnel", {}],
+  ["the server", tunnel, {}],
   ["the server", "/mqtt/blog.example", {}],
-  ["the relay", "/tunnel", { command: "relay" }],
+  ["the relay", tunnel, { command: "relay" }],
 ] as const)("%s gives a crowd on %s a retry time, and serves others", async ([, at, overrides]) => {
   const relay = await startRelay([], overrides);
   onTestFinished(relay.stop);
-  const protocol = at === "/tunnel" ? "nara-tunnel" : "mqtt";
+  const protocol = at === tunnel ? "nara-tunnel" : "mqtt";
   const crowd = Array.from({ length: 400 }, () =>
     openWebSocket(relay.server, { at, from: attacker }, protocol),
   );

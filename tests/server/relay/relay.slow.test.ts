@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { expect, type TestContext, test } from "vitest";
 import { chauTopic } from "../../../src/nara/events/presence.ts";
+import { tunnelVersion } from "../../../src/tunnel/version.ts";
 import { startNatsServer } from "../../nats/nats-server.ts";
 import { attacker, startWithBystander } from "../support/bystander.ts";
 import { startRawPeer } from "../support/peers.ts";
@@ -57,7 +58,7 @@ test.concurrent("idle and half-open connections time out, and their file descrip
   deaf.socket.pause();
   const unanswered = relay.connectRaw(attacker);
   const post = `POST /dm HTTP/1.1\r\n${headersFor("alice")}`;
-  const upgrade = `GET /tunnel HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: nara-tunnel\r\nSec-WebSocket-Key: ${"A".repeat(22)}==\r\n`;
+  const upgrade = `GET /tunnel?version=${tunnelVersion} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: nara-tunnel\r\nSec-WebSocket-Key: ${"A".repeat(22)}==\r\n`;
   const sockets = [
     ...[
       "",

@@ -3,6 +3,7 @@
  * a nara sends to the relay itself.
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { tunnelVersion } from "../../../src/tunnel/version.ts";
 import { inProcess } from "../support/in-process.ts";
 import {
   challengeResponseTo,
@@ -34,7 +35,7 @@ test("each challenge has a fresh nonce, the requested host and the time", async 
   const [first, second] = await Promise.all(
     [1, 2].map(async () => JSON.parse(await relay.connectRaw("127.0.0.2").challenge)),
   );
-  expect(first).toMatchObject({ versions: [3], host: relay.address });
+  expect(first).toMatchObject({ versions: [tunnelVersion], host: relay.address });
   expect(Buffer.from(first.nonce, "base64")).toHaveLength(32);
   expect(first.nonce).not.toBe(second.nonce);
   expect(Math.abs(first.time - Date.now())).toBeLessThan(30_000);
@@ -43,7 +44,7 @@ test("each challenge has a fresh nonce, the requested host and the time", async 
 test("the welcome has an address, and lists the residents as bootstrap peers", async () => {
   const welcome = await relay.openRawTunnel("alice");
   expect(welcome).toMatchObject({
-    version: 3,
+    version: tunnelVersion,
     address: expect.stringMatching(/^alice@127\.0\.0\.1:\d+$/),
   });
   expect(welcome.guides).toHaveLength(2);

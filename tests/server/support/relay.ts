@@ -31,6 +31,7 @@ import {
   type TunnelFrame,
 } from "../../../src/tunnel/frames.ts";
 import { respondToChallenge, type VillagePreference } from "../../../src/tunnel/handshake.ts";
+import { tunnelVersion } from "../../../src/tunnel/version.ts";
 import { startServer } from "./server.ts";
 
 const crypto = createNobleCrypto();
@@ -136,7 +137,10 @@ export async function startRelay(
 
   /** Opens a WebSocket to `/tunnel`. `closed` resolves with the close code and reason. */
   const connectRaw = (from: string, headers: Readonly<Record<string, string>> = {}) => {
-    const socket = new Socket(tunnelUrl, "nara-tunnel", { localAddress: from, headers });
+    const socket = new Socket(`${tunnelUrl}?version=${tunnelVersion}`, "nara-tunnel", {
+      localAddress: from,
+      headers,
+    });
     socket.on("error", () => {});
     stops.push(() => socket.terminate());
     const closed = new Promise<string>((resolve) => {

@@ -1,4 +1,5 @@
 /** Conversations with the main port, the mesh port and the residents' web APIs. */
+import { tunnelQuery } from "../../../../src/tunnel/handshake.ts";
 import { connectBytes, subscribeBytes } from "../plaza-client.ts";
 import { rawSocket, upgradeText } from "../web-client.ts";
 import { type HttpMessage, meshRequest, signedRequest } from "./messages.ts";
@@ -105,7 +106,7 @@ function upgrade(m: Mutator, { me }: Attempt): readonly Buffer[] {
   const [path, protocol] = m.pick([
     ["/mqtt?village=1", "mqtt"],
     ["/mqtt/blog.example", "mqtt"],
-    ["/tunnel?host=127.0.0.1", "nara-tunnel"],
+    [`/tunnel${tunnelQuery("127.0.0.1")}`, "nara-tunnel"],
   ]);
   const frame = (start: number, payload: Buffer) =>
     m.bytes(Buffer.from([start, 0x80 | payload.length, 0, 0, 0, 0, ...payload]));

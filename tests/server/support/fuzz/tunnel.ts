@@ -20,6 +20,7 @@ import {
   ownersTarget,
   relayAuthority,
 } from "../../../../src/tunnel/relay-requests.ts";
+import { tunnelVersion } from "../../../../src/tunnel/version.ts";
 import { openWebSocket } from "../plaza-client.ts";
 import { httpRequest } from "../relay.ts";
 import { outcomeOfResponse } from "./http.ts";
@@ -56,7 +57,8 @@ export function withTunnel(
   talk: (tunnel: OpenTunnel) => Promise<Outcome>,
   responsesTo = (challenge: string): readonly Buffer[] => [Buffer.from(respond(challenge, me))],
 ): Promise<Outcome> {
-  const { socket, closed } = openWebSocket(relay.server, { at: "/tunnel", from }, "nara-tunnel");
+  const at = `/tunnel?version=${tunnelVersion}`;
+  const { socket, closed } = openWebSocket(relay.server, { at, from }, "nara-tunnel");
   const nextText = () => new Promise((resolve) => socket.once("message", resolve)).then(String);
   const converse = async (): Promise<Outcome> => {
     const responses = responsesTo(await nextText());
