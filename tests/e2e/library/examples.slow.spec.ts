@@ -288,6 +288,22 @@ test.describe("the guestbook", () => {
     await expect(page.getByRole("blockquote")).toHaveText(entries);
   }
 
+  test("a copy of the library that is older than the server shows the remedy", async ({
+    context,
+  }) => {
+    await using server = await startWithPlugin("guestbook version");
+    await context.addInitScript(() => {
+      window.WebSocket = class extends WebSocket {
+        constructor(url: string | URL, protocols?: string | string[]) {
+          super(String(url).replace(/version=\d+/, "version=1"), protocols);
+        }
+      };
+    });
+    const page = await openAt(server, context);
+    await expect(page.getByRole("status")).toHaveText(/cannot be opened.*copy of browser\.js/);
+    await expect(page.locator("#history")).toBeEmpty();
+  });
+
   test("entries survive a restart under any URL of the page, until the owner erases their author", async ({
     browser,
   }) => {
