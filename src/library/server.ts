@@ -10,7 +10,7 @@ import { createLog, toSingleLine } from "../relay/base/log.ts";
 import { type CamelCase, camelCase, type commandOnlyOptions } from "../relay/options/option-row.ts";
 import { launchServer } from "../server/launch.ts";
 import { type OptionName, type OptionValue, optionTable } from "../server/options/option-table.ts";
-import { parseProgramOptions } from "../server/options/options.ts";
+import { parseProgramOptions, warningsAboutProgramOptions } from "../server/options/options.ts";
 import { validateSharedOptions } from "./options.ts";
 
 /**
@@ -99,8 +99,10 @@ export async function startServer(options: NaraServerOptions = {}): Promise<Nara
   const parsed = parseProgramOptions(withDefaults(commandLineOptions));
   if (!parsed.ok) throw new TypeError(`Invalid options: ${withOptionNames(parsed.error)}`);
   const { logFormat, verbose } = parsed.value;
-  const printLog = createLog(logFormat, verbose, (line) => console.error(line));
-  const started = await launchServer(parsed.value, log ?? printLog, { services });
+  const writeLog = log ?? createLog(logFormat, verbose, (line) => console.error(line));
+  for (const text of warningsAboutProgramOptions(commandLineOptions))
+    writeLog({ level: "warn", service: "options", text });
+  const started = await launchServer(parsed.value, writeLog, { services });
   if (!started.ok)
     throw Object.assign(
       new Error(`Cannot start the server: ${withOptionNames(toSingleLine(started.error))}`),

@@ -8,7 +8,7 @@ import { ipaddr } from "../../adapters/commonjs-parsers.ts";
 
 type IpAddress = IPv4 | IPv6;
 
-/** A CIDR range: any address in the range, and the prefix length. */
+/** A CIDR range: its first address, and the prefix length. */
 export type IpRange = readonly [address: IpAddress, bits: number];
 
 /**
@@ -17,6 +17,15 @@ export type IpRange = readonly [address: IpAddress, bits: number];
  * match.
  */
 export function parseIpRange(text: string): IpRange | undefined {
+  const range = parseAsWritten(text);
+  if (range === undefined) return undefined;
+  const [address, bits] = range;
+  const family = address.kind() === "ipv4" ? ipaddr.IPv4 : ipaddr.IPv6;
+  return [family.networkAddressFromCIDR(`${address}/${bits}`), bits];
+}
+
+/** Keeps the bits beyond the prefix, which `ip addr` prints, as in `172.17.0.1/16`. */
+function parseAsWritten(text: string): IpRange | undefined {
   const [, address = "", bits] = /^([0-9a-f.:]+)(?:\/(\d{1,3}))?$/i.exec(text) ?? [];
   const allBits = isIP(address) === 4 ? 32 : 128;
   const length = Number(bits ?? allBits);
@@ -26,17 +35,26 @@ export function parseIpRange(text: string): IpRange | undefined {
   return ownLength < 0 ? [ipaddr.parse(address), length] : [parsed, ownLength];
 }
 
+/** Formats a range, and a single address without its prefix length. */
+export const formatIpRange = ([address, bits]: IpRange): string =>
+  bits === 8 * address.toByteArray().length ? `${address}` : `${address}/${bits}`;
+
 /**
- * Returns an error if a range that an operator has typed has bits beyond its prefix. One lost digit,
- * as in `203.0.113.5/2`, would otherwise cover a quarter of the internet.
+ * Names the network of a range that has bits beyond its prefix. The operator must see it, because one
+ * lost digit, as in `203.0.113.5/2`, covers a quarter of the internet.
  */
+export function describeWidening(text: string): string | undefined {
+  const [written, range] = [parseAsWritten(text), parseIpRange(text)];
+  if (written === undefined || range === undefined || `${written}` === `${range}`) return undefined;
+  return `${text} covers all of ${formatIpRange(range)}`;
+}
+
+/** Returns an error for a range such as `::ffff:10.0.0.0/8`, whose length may be that of either family. */
 export function findRangeError(text: string): string | undefined {
-  const [address, bits] = parseIpRange(text) ?? [];
-  if (address === undefined) return undefined;
-  const family = address.kind() === "ipv4" ? ipaddr.IPv4 : ipaddr.IPv6;
-  const start = family.networkAddressFromCIDR(`${address}/${bits}`);
-  if (`${start}` === `${address}`) return undefined;
-  return `${text} has bits beyond its prefix, so it would cover all of ${start}/${bits}. Write that range if you mean it, or correct the prefix length`;
+  const [address, bits = 0] = parseAsWritten(text) ?? [];
+  const embedded = address?.kind() === "ipv6" ? parseIp(`${address}`) : undefined;
+  const widening = embedded?.kind() === "ipv4" && bits <= 32 ? describeWidening(text) : undefined;
+  return widening && `${widening}, but may mean ${embedded}/${bits}. Write one of these two`;
 }
 
 /** Parses several ranges, and skips invalid ones. */

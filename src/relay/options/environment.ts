@@ -3,7 +3,7 @@
 import * as v from "valibot";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { isOneTypoFrom } from "./near-misses.ts";
-import type { OptionTable } from "./option-row.ts";
+import { isVerbatim, type OptionTable } from "./option-row.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -23,10 +23,10 @@ export function readEnvironment(
 ): ReadonlyMap<string, Variable> {
   const given = new Map<string, Variable>();
   if (environment.PORT) given.set("port", { text: environment.PORT, label: "PORT" });
-  for (const name of Object.keys(table)) {
+  for (const [name, row] of Object.entries(table)) {
     const label = variableOf(name);
     const text = environment[label] ?? "";
-    if (!isIgnored(label, text)) given.set(name, { text, label });
+    if (!isIgnored(label, isVerbatim(row) ? text : text.trim())) given.set(name, { text, label });
   }
   return given;
 }

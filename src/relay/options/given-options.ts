@@ -5,7 +5,8 @@
 
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { parseArgs } from "node:util";
+import { isDeepStrictEqual, parseArgs } from "node:util";
+import * as v from "valibot";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { readConfigEntries } from "./config-file.ts";
 import { type Environment, readEnvironment } from "./environment.ts";
@@ -14,8 +15,10 @@ import {
   anyText,
   camelCase,
   commandOnlyOptions,
+  isVerbatim,
   type OptionRow,
   type OptionTable,
+  onOrOff,
 } from "./option-row.ts";
 
 /** The raw value of an option, and where it came from. */
@@ -26,7 +29,7 @@ interface GivenOption {
    * nara.json (line 2)`.
    */
   readonly label: string;
-  /** Whether this value has overridden an earlier one on the command line. */
+  /** Whether this value has overridden a different one on the command line. */
   readonly isRepeated?: boolean;
 }
 export type GivenOptions = ReadonlyMap<string, GivenOption>;
@@ -138,6 +141,16 @@ const isOff = ({ allowsOff }: OptionRow, text: string): boolean =>
 const pathsOf = ({ isList }: OptionRow, text: string): readonly string[] =>
   isList ? text.split(",").flatMap((path) => path.trim() || []) : [text];
 
+/** Parses the text of an option with its schema. */
+export const parseValue = (row: OptionRow, text: string) =>
+  v.safeParse(row.schema, isVerbatim(row) ? text : text.trim(), { abortEarly: true });
+
+/** Returns whether two texts are the same value of an option, such as `yes` and `true`. */
+function isSameValue(row: OptionRow, first: string, second: string): boolean {
+  const [a, b] = [parseValue(row, first), parseValue(row, second)];
+  return first === second || (a.success && b.success && isDeepStrictEqual(a.output, b.output));
+}
+
 function readArguments(
   { table, unknownOption }: OptionSyntax,
   args: readonly string[],
@@ -164,20 +177,17 @@ function readArguments(
         `unexpected argument ${where}. Quote values that contain spaces (see \`nara-tab --help\`)`,
       );
     }
-    const { name, rawName: label, value, inlineValue } = token;
+    const { name, rawName: label, inlineValue } = token;
     previous = label;
-    if (!("value" in row)) {
-      if (value !== undefined) return err(`${label} takes no value`);
-      given.set(name, { text: "on", label });
-      continue;
-    }
+    const value = "value" in row ? token.value : (token.value ?? "on");
     if (value === undefined || (!inlineValue && value.startsWith("--"))) {
       return err(`${label} requires a value: ${usage(name, row)}`);
     }
-    const before = given.get(name)?.text;
+    const before = given.get(name);
     if (before === undefined) given.set(name, { text: value, label });
-    else if ("isList" in row) given.set(name, { text: `${before},${value}`, label });
-    else given.set(name, { text: value, label, isRepeated: true });
+    else if ("isList" in row) given.set(name, { text: `${before.text},${value}`, label });
+    else if (!isSameValue(row, before.text, value))
+      given.set(name, { text: value, label, isRepeated: true });
   }
   return ok(given);
 }
@@ -198,13 +208,14 @@ function readConfigFile(
     const label = `${quoted(name)} in ${file} (line ${line})`;
     const row = rowOf(table, name);
     if (row === undefined || isCommandOnly(name)) return err(unknownOption(label));
-    if (lines.has(name)) return err(`${label} is already set in line ${lines.get(name)}`);
-    lines.set(name, line);
     // A password such as 1.50 or 12345678901234567890 would change on its way through a number.
     const keepsSourceText = typeof value === "number" && row.schema === anyText;
     const text = readValue(row, keepsSourceText ? source : value, label, file);
     if (!text.ok) return text;
-    if (text.value !== undefined) given.set(name, { text: text.value, label });
+    if (!isSameValue(row, given.get(name)?.text ?? text.value, text.value))
+      return err(`${label} is already set to another value in line ${lines.get(name)}`);
+    lines.set(name, line);
+    given.set(name, { text: text.value, label });
   }
   return ok(given);
 }
@@ -220,9 +231,11 @@ export function readProgramOptions(table: OptionTable, options: object): Result<
     const label = quoted(key);
     if (row === undefined || isCommandOnly(name)) return err(`${label} is not a known option`);
     if (value === undefined) continue;
+    if (row.value === undefined && typeof value !== "boolean")
+      return err(`${label} must be ${expectedType(row)}`);
     const text = readValue(row, value, label);
     if (!text.ok) return text;
-    if (text.value !== undefined) given.set(name, { text: text.value, label });
+    given.set(name, { text: text.value, label });
   }
   return ok(given);
 }
@@ -230,7 +243,7 @@ export function readProgramOptions(table: OptionTable, options: object): Result<
 const isCommandOnly = (name: string): boolean => commandOnlyOptions.some((other) => other === name);
 
 /**
- * Converts a JSON value to its command-line form, which is undefined for a disabled flag.
+ * Converts a JSON value to its command-line form.
  * @param configFile the file that the value is from, if any
  */
 function readValue(
@@ -238,8 +251,7 @@ function readValue(
   value: unknown,
   label: string,
   configFile?: string,
-): Result<string | undefined> {
-  if (value === false && row.value === undefined) return ok(undefined);
+): Result<string> {
   const text = textOfValue(row, value);
   if (text === undefined) return err(`${label} must be ${expectedType(row)}`);
   const error = findPathError(row, { text, label }, configFile);
@@ -253,16 +265,16 @@ function readValue(
 }
 
 /** Returns undefined if the value has the wrong type. */
-function textOfValue({ value, isList }: OptionRow, given: unknown): string | undefined {
-  if (value === undefined) return given === true ? "on" : undefined;
-  if (typeof given === "number") return String(given);
+function textOfValue({ schema, isList }: OptionRow, given: unknown): string | undefined {
+  if (typeof given === "number" || (typeof given === "boolean" && schema === onOrOff))
+    return String(given);
   if (isList && Array.isArray(given))
     return given.every((item) => typeof item === "string") ? given.join(",") : undefined;
   return typeof given === "string" ? given : undefined;
 }
 
-const expectedType = ({ value, isList }: OptionRow): string => {
-  if (value === undefined) return "true or false";
+const expectedType = ({ schema, isList }: OptionRow): string => {
+  if (schema === onOrOff) return "true or false";
   return isList ? "a string or an array of strings" : "a string or a number";
 };
 

@@ -21,6 +21,8 @@ export interface OptionRow {
   readonly conflictsWith?: readonly string[];
   /** Whether the option can be repeated. Its values are then joined with commas. */
   readonly isList?: true;
+  /** Whether its entries can be CIDR ranges, for which the log names the network. */
+  readonly hasRanges?: true;
   /** What the value names, if it is a path. */
   readonly pathKind?: "file" | "folder";
   /** Whether `off` is valid in place of the path. */
@@ -69,20 +71,29 @@ export const highestPort = 65_535;
 /** Port 0 selects any free port. */
 export const portNumber = wholeNumber(0, highestPort);
 export const off = v.pipe(
-  v.literal("off"),
+  v.string(),
+  v.regex(/^off$/i),
   v.transform(() => undefined),
 );
 
 export const anyText = v.string();
-/** The values of an environment variable that disable a boolean flag. */
-export const switchedOff = v.pipe(v.string(), v.regex(/^(0|false|no|off)$/i));
+/** Whether spaces around a value could be a part of it, as in a password or a path. */
+export const isVerbatim = ({ schema, pathKind }: OptionRow): boolean =>
+  schema === anyText || pathKind !== undefined;
+
+/**
+ * Returns undefined unless the text is a word for on or off. `docker run --env-file` passes quotes
+ * and comments on.
+ */
+export function parseSwitch(text: string): boolean | undefined {
+  const [, , word = ""] = /^(["']?)(\w+)\1(\s+#.*)?$/.exec(text.trim()) ?? [];
+  if (/^(1|t|true|y|yes|on|enabled?)$/i.test(word)) return true;
+  return /^(0|f|false|n|no|off|disabled?)$/i.test(word) ? false : undefined;
+}
 export const onOrOff = v.pipe(
   v.string(),
-  v.check(
-    (text) => /^(1|true|yes|on)$/i.test(text) || v.is(switchedOff, text),
-    "must be true, yes, on or 1, or false, no, off or 0",
-  ),
-  v.transform((text) => !v.is(switchedOff, text)),
+  v.transform((text) => parseSwitch(text) ?? text),
+  v.boolean("must be true or false, yes or no, on or off, or 1 or 0"),
 );
 
 export const listOf = <Item>(

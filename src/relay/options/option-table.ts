@@ -46,7 +46,8 @@ const plazaUrl = parsedBy((text) => {
   if (!parsed.ok) return parsed;
   const { scheme } = parsed.value;
   const written = text.slice(text.lastIndexOf("@") + 1).replace(/^\w+:\/\//, "");
-  if (scheme.startsWith("mqtt") && /[/?#]./.test(written))
+  // MQTT ignores a path, but this one may be a mistyped port or a second address.
+  if (scheme.startsWith("mqtt") && /^[^/?#]*((?<!:\d+)[/?#]\W*\d|[/?#].*,)/.test(written))
     return err("an MQTT address ends with HOST or HOST:PORT. Only ws:// and wss:// take a path");
   return hasCanonicalHost(`${scheme}://${written}`) ? parsed : err(invalidHostError);
 });
@@ -122,6 +123,7 @@ export const relayOptionTable = {
     value: "LIST",
     defaultValue: "",
     isList: true,
+    hasRanges: true,
     help: "reverse proxies whose X-Forwarded-For header is trusted, comma-separated: IP addresses, CIDR ranges, loopback or private",
     platformDefault: "loopback,private",
     summary: "proxies whose X-Forwarded-For is trusted",
@@ -184,6 +186,7 @@ export const relayOptionTable = {
     value: "LIST",
     defaultValue: "",
     isList: true,
+    hasRanges: true,
     help: "allowlist for outbound requests in addition to the public addresses that naras advertise, comma-separated: HOST:PORT or CIDR ranges",
     summary: "more HOST:PORT or CIDR ranges that naras may call",
     schema: parsedBy(parseEgressList),

@@ -1,14 +1,16 @@
 /** Parses and validates options according to a table, and formats that table for `--help`. */
 
 import type { NetworkInterfaceInfo } from "node:os";
-import * as v from "valibot";
+import type * as v from "valibot";
 import { version } from "../../../package.json";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { describeWidening } from "../base/network-address.ts";
 import { checkVariableNames, type Environment } from "./environment.ts";
 import {
   collectOptions,
   type GivenOptions,
   type OptionSyntax,
+  parseValue,
   quoted,
   usage,
 } from "./given-options.ts";
@@ -17,7 +19,7 @@ import {
   type OptionRow,
   type OptionTable,
   type OptionValues,
-  switchedOff,
+  parseSwitch,
 } from "./option-row.ts";
 
 export interface OptionParser<Table extends OptionTable, Parsed> extends OptionSyntax<Table> {
@@ -68,16 +70,20 @@ export function parseCommand<Table extends OptionTable, Parsed>(
   if (!unknown.ok) return unknown;
   const options = parser.combine(given.value, values.value, { addresses, isOnPlatform });
   if (!options.ok) return options;
-  const warnings = [...unknown.value, ...warningsAbout(given.value)];
+  const warnings = [...unknown.value, ...warningsAbout(parser.table, given.value)];
   return ok({ type: "run", options: options.value, warnings });
 }
 
 const isSwitchedOn = (given: GivenOptions, name: string): boolean =>
-  !v.is(switchedOff, given.get(name)?.text ?? "off");
+  parseSwitch(given.get(name)?.text ?? "off") === true;
 
-function* warningsAbout(given: GivenOptions): Generator<string> {
-  for (const { label, isRepeated } of given.values()) {
+export function* warningsAbout(table: OptionTable, given: GivenOptions): Generator<string> {
+  for (const [name, { text, label, isRepeated }] of given) {
     if (isRepeated) yield `${label} is given several times. Only the last value is used`;
+    for (const entry of table[name]?.hasRanges ? text.split(",") : []) {
+      const widening = describeWidening(entry.trim());
+      if (widening !== undefined) yield `${label}: ${widening}`;
+    }
   }
 }
 
@@ -99,7 +105,7 @@ export function readValues<Table extends OptionTable>(
 ): Result<OptionValues<Table>> {
   const values: Record<string, unknown> = {};
   for (const [name, row] of Object.entries(table)) {
-    const { value, defaultValue, platformDefault, defaultWith, schema } = row;
+    const { value, defaultValue, platformDefault, defaultWith } = row;
     const contextDefault =
       defaultWith && given.has(defaultWith.option)
         ? defaultWith.value
@@ -107,7 +113,7 @@ export function readValues<Table extends OptionTable>(
     const fallback = value === undefined ? "off" : contextDefault || defaultValue;
     const { text, label } = given.get(name) ?? { text: fallback, label: `--${name}` };
     if (text === undefined) continue;
-    const parsed = v.safeParse(schema, text, { abortEarly: true });
+    const parsed = parseValue(row, text);
     if (!parsed.success) return err(`${label}${formatValueError(row, parsed.issues[0], text)}`);
     values[camelCase(name)] = parsed.output;
   }

@@ -138,6 +138,7 @@ function describeArguments(args: readonly string[], table: OptionTable): readonl
     const { name, rawName, value } = token;
     const row = table[name];
     if (value === undefined || row === undefined) return { text: rawName, row };
+    if (row.value === undefined) return { text: quoteForShell(`${rawName}=${value}`), row };
     const isSecret = row.isSecret || (row.value === "URL" && /[@?]/.test(value));
     return { text: `${rawName} ${isSecret ? row.value : quoteForShell(value)}`, row };
   });

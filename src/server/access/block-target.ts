@@ -1,14 +1,14 @@
 /**
  * The notation of what an operator blocks: a nara's name, a public key or a network. Almost any word
- * is a valid name, so only a plain one can be written without the prefix `name:`. A stored name may
- * lack the prefix, unless it would then be an address.
+ * is a valid name, so one that could also be a mistyped address or key needs the prefix `name:`. A
+ * stored name may have or lack the prefix, unless it would then be an address.
  */
 
 import * as v from "valibot";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { findRangeError, parseIpRange } from "../../relay/base/network-address.ts";
+import { findRangeError, formatIpRange, parseIpRange } from "../../relay/base/network-address.ts";
 import { formatCodePoint } from "../../relay/base/text-file.ts";
 import { quoted } from "../../relay/options/given-options.ts";
 
@@ -17,15 +17,20 @@ const namePrefix = "name:";
 export const withoutNamePrefix = (text: string): string =>
   text.startsWith(namePrefix) ? text.slice(namePrefix.length) : text;
 
-const isPlainName = (name: string): boolean =>
-  /^[a-z][a-z0-9-]*$/.test(name) && name !== "localhost";
+/** Formats a name as an operator must type it on the command line, which is also how it is stored. */
+export const formatName = (name: string): string =>
+  name.startsWith("-") || isNearKey(name) || findResemblance(name) ? namePrefix + name : name;
 
-/** Formats a name as an operator must type it, which is also how it is stored. */
-export const formatName = (name: string): string => (isPlainName(name) ? name : namePrefix + name);
+/** Returns the keys under which the block of a name may be stored. */
+export const storedFormsOf = (name: string): readonly string[] =>
+  [name, namePrefix + name].filter((target) => classifyTarget(target) === "name");
 
-/** Formats a stored target as an operator must type it. */
-export const formatTarget = (target: string): string =>
-  classifyTarget(target) === "name" ? formatName(withoutNamePrefix(target)) : target;
+/** Formats a stored target as `parseTarget` would return it. */
+export function formatTarget(target: string): string {
+  const range = parseIpRange(target);
+  if (range !== undefined) return formatIpRange(range);
+  return classifyTarget(target) === "name" ? formatName(withoutNamePrefix(target)) : target;
+}
 
 /** Returns the type of a stored or parsed target. */
 export function classifyTarget(target: string): "address" | "key" | "name" {
@@ -37,13 +42,11 @@ export function classifyTarget(target: string): "address" | "key" | "name" {
 export function parseTarget(text: string): Result<string> {
   const rangeError = findRangeError(text);
   if (rangeError !== undefined) return err(rangeError);
-  const [address, bits] = parseIpRange(text) ?? [];
-  if (address !== undefined)
-    return ok(bits === 8 * address.toByteArray().length ? `${address}` : `${address}/${bits}`);
-  if (v.is(keySchema, text)) return ok(text);
-  const name = withoutNamePrefix(text);
+  if (classifyTarget(text) !== "name") return ok(formatTarget(text));
+  // Names are in NFC, but some systems type an accent as a character of its own.
+  const name = withoutNamePrefix(text).normalize("NFC");
   const isName = isValidPeerName(name);
-  if (isName && (name !== text || isPlainName(name))) return ok(formatName(name));
+  if (isName && text.startsWith(namePrefix)) return ok(formatName(name));
   // The text is not quoted, because it may be a soul.
   if (isNearKey(text))
     return err(
@@ -53,23 +56,39 @@ export function parseTarget(text: string): Result<string> {
     return err(
       `${quoted(text)} is not a name, a public key, an IP address or a CIDR range${hintFor(text)}`,
     );
+  const resemblance = findResemblance(name);
+  if (resemblance === undefined) return ok(formatName(name));
   return err(
-    `${quoted(text)} ${describeResemblance(name)}. For a nara of this very name, write ${formatName(name)}`,
+    `${quoted(text)} ${resemblance}. For a nara of this very name, write ${formatName(name)}`,
   );
 }
 
-const isNearKey = (text: string): boolean => /^[\w+/-]{32,}=*$/.test(text) && /[A-Z]/.test(text);
+/** Matches a long run of base64, and text of about a key's length with a few other characters. */
+const isNearKey = (text: string): boolean =>
+  /[A-Z]/.test(text) &&
+  /^([A-Za-z\d+/]{32,}=*|[\w+/-]{32,}=+|(?=.{42,45}$)[\w+/.-]*[A-Za-z\d+/]{16}[\w+/.-]*)$/.test(
+    text,
+  );
 
-/** Returns why a name is not plain, as the part of a sentence that follows it. */
-function describeResemblance(name: string): string {
-  if (/^[\d.]+\.\d+-[\d.]+$/.test(name))
-    return "looks like a range of addresses, which must be in CIDR notation, such as 203.0.113.0/28";
-  if (/^(\d+([._-]+\d+){3,}|\d{8,10}|0x[\da-f]{8})$|\d\.|\.\d/i.test(name))
-    return "looks like an IP address, but is not a valid one";
-  if (name.includes(".") || name === "localhost")
-    return "looks like a host name, but only IP addresses can be blocked";
-  return 'is not a plain name, which begins with a letter and has only a–z, 0–9 and "-". Names are compared exactly';
-}
+/** Each pattern is tried on a valid name. Its cause is the part of a sentence that follows the name. */
+const resemblances: readonly (readonly [form: RegExp, cause: string])[] = [
+  [
+    /^[\d.]+\.\d+-[\d.]+$/,
+    "looks like a range of addresses, which must be in CIDR notation, such as 203.0.113.0/28",
+  ],
+  [
+    // An address that is cut short, has other separators, is one number, or has a wrong character.
+    /^(\d+\.[\d._-]*|\d+([._-]+\d+){3,}|\d{8,10}|0x[\da-f]{8}|\d+\..*\..*|.*\.\d+\.(.*\.)?\d+(\..*)?)$/i,
+    "looks like an IP address, but is not a valid one",
+  ],
+  [
+    /^(localhost|([\p{L}\d-]+\.)+(\p{L}{2,}|xn--[a-z\d-]+)\.?)$/iu,
+    "looks like a host name, but only IP addresses can be blocked",
+  ],
+];
+
+const findResemblance = (name: string): string | undefined =>
+  resemblances.find(([form]) => form.test(name))?.[1];
 
 function hintFor(text: string): string {
   if (/[\s,;]/.test(text)) return ". Give one entry, without spaces or separators";

@@ -10,7 +10,7 @@ import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { quoted } from "../../relay/options/given-options.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { classifyTarget, formatName, withoutNamePrefix } from "../access/block-target.ts";
+import { storedFormsOf, withoutNamePrefix } from "../access/block-target.ts";
 import { limits } from "../base/limits.ts";
 import { eraseNara, findOwnKeys } from "../erasure/erase.ts";
 import { applyRule } from "../erasure/rules.ts";
@@ -134,10 +134,7 @@ async function* readOwnEntries(store: Store, nara: ErasureTarget) {
     if (value && applyRule(rule, key, value, naras) !== value)
       yield { spec, label: own.label, value };
   }
-  const names = [...new Set([nara.name, formatName(nara.name)])].filter(
-    (key) => classifyTarget(key) === "name",
-  );
-  for (const key of [names, nara.publicKey ?? []].flat()) {
+  for (const key of [storedFormsOf(nara.name), nara.publicKey ?? []].flat()) {
     const value = await store.table(tables.blocks).get(key);
     if (value) yield { spec: tables.blocks, label: "blocks (not erased)", value };
   }

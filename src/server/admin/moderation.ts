@@ -8,6 +8,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { escapeControls } from "../../relay/base/log.ts";
+import { describeWidening } from "../../relay/base/network-address.ts";
 import {
   classifyTarget,
   formatName,
@@ -136,6 +137,8 @@ export const blockCommand: AdminCommand = {
       bus.publish(blocksChangedSubject, new Uint8Array());
       print(`Blocked ${formatBlock(block)}.`);
     }
+    const widening = describeWidening(operand);
+    if (widening !== undefined) print(`${widening}.`);
     if (isName && key === undefined)
       print(
         row?.key === undefined

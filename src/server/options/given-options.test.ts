@@ -8,7 +8,12 @@ import { parseIpRanges } from "../../relay/base/network-address.ts";
 import type { Environment } from "../../relay/options/environment.ts";
 import { variableOf } from "../../relay/options/environment.ts";
 import { optionTable } from "./option-table.ts";
-import { parseOptions, parseProgramOptions, type ServerCommand } from "./options.ts";
+import {
+  parseOptions,
+  parseProgramOptions,
+  type ServerCommand,
+  warningsAboutProgramOptions,
+} from "./options.ts";
 
 interface ConfigFile {
   readonly folder: string;
@@ -85,7 +90,7 @@ test("an invalid configuration file is rejected with the reason", () => {
     [{ help: true }, 'unknown option "help" in FILE (line 1) (see `nara-tab --help`)'],
     [{ port: 70_000 }, '"port" in FILE (line 1) must be an integer from 0 to 65535, not "70000"'],
     [{ port: null }, '"port" in FILE (line 1) must be a string or a number'],
-    [{ verbose: "yes" }, `"verbose" in FILE (line 1) must be true or false`],
+    [{ verbose: null }, `"verbose" in FILE (line 1) must be true or false`],
     [{ origin: { a: 1 } }, '"origin" in FILE (line 1) must be a string or an array of strings'],
     [
       "port = 80",
@@ -96,7 +101,10 @@ test("an invalid configuration file is rejected with the reason", () => {
       "configuration file FILE is not valid JSON (line 3): a key is expected. The last entry takes no comma",
     ],
     [{ origin: [null] }, '"origin" in FILE (line 1) must be a string or an array of strings'],
-    ['{"lan": false,\r"lan": true}', '"lan" in FILE (line 2) is already set in line 1'],
+    [
+      '{"lan": false,\r"lan": true}',
+      '"lan" in FILE (line 2) is already set to another value in line 1',
+    ],
     [[], `configuration file FILE must contain an object like {"port": 8080}`],
   ];
   for (const [content, error] of cases) {
@@ -226,14 +234,109 @@ test.for([
   "--mesh-host off",
   "--plaza mqtt://one,two",
   "--plaza mqtt://one/1884",
+  "--plaza mqtt://one:1883/,two",
+  "--trust-proxy ::ffff:10.0.0.0/8",
   "--nats nats://one,two",
 ])("%s is refused", (line) => {
   expect(errorOf(parseOptions(line.split(" "), {}))).toContain(line.split(" ")[0]);
 });
 
-test.for(["flase", "off ", '"false"', "n", "disabled"])("%j does not enable a flag", (text) => {
+test.for(["flase", "2", "yes no", '"on', "none"])("%j is refused for a flag", (text) => {
   expect(errorOf(parseOptions([], { NARA_TAB_METRICS: text }))).toMatch(/^NARA_TAB_METRICS must/);
 });
+
+function optionsOf(result: Result<ServerCommand>) {
+  if (!result.ok || result.value.type !== "run") throw new Error(errorOf(result));
+  return result.value.options;
+}
+
+test.for(["y", "true "])("the variable %j means on", (text) => {
+  expect(optionsOf(parseOptions([], { NARA_TAB_METRICS: text })).metrics).toBe(true);
+});
+
+test("a word for on or off means that, in any case, padding, switch and source", () => {
+  const words = fc.constantFrom(
+    ...["1", "y", "yes", "t", "true", "on", "enabled"].map((word) => [word, true] as const),
+    ...["0", "n", "no", "f", "false", "off", "disabled"].map((word) => [word, false] as const),
+  );
+  const forms = fc.constantFrom("_", "_ ", " _", "_\r", "_\n", '"_"', "'_'", "_ # why");
+  const names = fc.constantFrom("metrics", "verbose", "sync");
+  fc.assert(
+    fc.property(names, words, forms, fc.boolean(), (name, [word, isOn], form, isUpper) => {
+      const text = form.replace("_", isUpper ? word.toUpperCase() : word);
+      for (const result of [
+        parseOptions([`--${name}=${text}`], {}),
+        parseOptions([], { [variableOf(name)]: text }),
+        configFile({ [name]: text }).parse(),
+        configFile({ [name]: isOn }).parse(),
+      ])
+        expect(optionsOf(result)).toHaveProperty(name, isOn);
+    }),
+    seeded,
+  );
+});
+
+test("spaces around a value are ignored, except in a password", () => {
+  const environment = {
+    PORT: "9000 ",
+    NARA_TAB_HOST: " ::1\r",
+    NARA_TAB_VILLAGE_SIZE: "Off ",
+    NARA_TAB_VERBOSE: " ",
+    NARA_TAB_NATS: "nats://one ",
+    NARA_TAB_NATS_TOKEN: "secret ",
+  };
+  expect(optionsOf(parseOptions([], environment))).toMatchObject({
+    port: 9000,
+    host: "::1",
+    villageSize: undefined,
+    verbose: false,
+    natsToken: "secret ",
+  });
+});
+
+test("a repeated key is accepted if and only if its values mean the same", () => {
+  const spellings = Object.entries({
+    port: [["80", '"80"', "8e1"], ["81"]],
+    metrics: [
+      ["true", '"yes"', "1"],
+      ["false", '"off"'],
+    ],
+    "data-dir": [['"a"', '"./a"', '"a/"'], ['"b"'], ['"off"']],
+    origin: [['"https://a.example"', '["https://A.example/"]'], ["[]"]],
+  });
+  const pairs = fc.constantFrom(...spellings).chain(([key, groups]) => {
+    const value = fc.constantFrom(
+      ...groups.flatMap((texts, meaning) => texts.map((text) => ({ text, meaning }))),
+    );
+    return fc.tuple(fc.constant(key), value, value);
+  });
+  fc.assert(
+    fc.property(pairs, ([key, first, second]) => {
+      const { file, parse } = configFile(`{"${key}": ${first.text},\n"${key}": ${second.text}}`);
+      const repeated = parse();
+      if (first.meaning !== second.meaning)
+        return void expect(errorOf(repeated)).toMatch(/line 2.* another value in line 1/);
+      writeFileSync(file, `{"${key}": ${first.text}}`);
+      expect(optionsOf(repeated)).toEqual(optionsOf(parse()));
+    }),
+    seeded,
+  );
+});
+
+test("an argument that is repeated with the same value causes no warning", () => {
+  expect(parseOptions(["--port", "80", "--port", "80"], {})).toMatchObject({
+    value: { warnings: [] },
+  });
+});
+
+test.for(["mqtt://one/mqtt", "mqtt://one:1883/1", "tcp://one:1883?keepalive=30"])(
+  "the path of %s is ignored",
+  (url) => {
+    expect(optionsOf(parseOptions(["--plaza", url], {})).plaza).toMatchObject([
+      { host: "one", port: 1883, query: "" },
+    ]);
+  },
+);
 
 test("a mistyped variable is refused, and an unknown one causes a warning", () => {
   for (const variable of ["NARA_TAB_DATADIR", "nara_tab_data_dir", "NARA_TAB_DATA_DRI"])
@@ -274,21 +377,30 @@ test("a password that is written as a number keeps its digits", () => {
 });
 
 test.for(["trust-proxy", "allow-egress"])(
-  "--%s takes a range only by its first address",
+  "--%s takes any address of a range for its network, and names that",
   (name) => {
     fc.assert(
       fc.property(fc.nat(2 ** 32 - 1), fc.nat(32), (address, bits) => {
         const start = address - (address % 2 ** (32 - bits));
         const range = (at: number) =>
           `${[24, 16, 8, 0].map((shift) => (at >>> shift) & 255).join(".")}/${bits}`;
-        const parse = (at: number) => errorOf(parseOptions([`--${name}`, range(at)], {}));
-        expect(parse(start)).toBe("accepted");
-        if (start !== address) expect(parse(address)).toContain(`all of ${range(start)}.`);
+        const parse = (at: number) => parseOptions([`--${name}`, `::1, ${range(at)}`], {});
+        const notice = `--${name}: ${range(address)} covers all of ${range(start)}`;
+        expect(parse(address)).toMatchObject({
+          value: { options: optionsOf(parse(start)), warnings: start === address ? [] : [notice] },
+        });
       }),
       seeded,
     );
   },
 );
+
+test("the network of a range is also named for IPv6, and to a program", () => {
+  expect(warningsAboutProgramOptions({ trustProxy: ["172.17.0.1/16", "fd00::7/64"] })).toEqual([
+    '"trustProxy": 172.17.0.1/16 covers all of 172.17.0.0/16',
+    '"trustProxy": fd00::7/64 covers all of fd00::/64',
+  ]);
+});
 
 test.for([
   ["NARA_TAB_LANG", "en"],

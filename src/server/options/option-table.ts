@@ -44,10 +44,6 @@ export const defaultDataDir = ".nara";
  */
 export const defaultResidents = 7;
 
-const explicitOnOrOff = v.pipe(
-  v.picklist(["on", "off"], "must be on or off"),
-  v.transform((text) => text === "on"),
-);
 const isWebUrl = (text: string): boolean =>
   /^https?:\/\/\S+$/i.test(text) &&
   URL.canParse(text) &&
@@ -212,7 +208,7 @@ export const optionTable = {
     value: "on|off",
     defaultValue: "on",
     help: "persist the residents' events, notes and known peers across restarts; off: keep them in memory only",
-    schema: explicitOnOrOff,
+    schema: onOrOff,
   },
   strangers: {
     value: strangerPolicies.join("|"),
@@ -224,7 +220,7 @@ export const optionTable = {
     value: "on|off",
     defaultValue: "on",
     help: "store an encrypted copy of each user's data for sync and recovery; off: also deletes all stored copies",
-    schema: explicitOnOrOff,
+    schema: onOrOff,
   },
   "import-events": {
     value: "FILE",

@@ -243,7 +243,7 @@ test("an invalid option is rejected in one line that names it", () => {
       /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR range/,
     ],
     ["--data-dir=", /^--data-dir must be the path of a folder, or off/],
-    ["--verbose=yes", /^--verbose takes no value/],
+    ["--verbose=loud", /^--verbose must be true or false/],
     ["--plaza-user me", /^--plaza-user requires --plaza/],
     [
       "--plaza mqtt://plaza.example --plaza-tcp 1884",

@@ -20,6 +20,7 @@ import {
   type ParsedCommand,
   parseCommand,
   readValues,
+  warningsAbout,
 } from "../../relay/options/parse-options.ts";
 import { helpText } from "./help.ts";
 import { type OptionName, optionTable } from "./option-table.ts";
@@ -91,6 +92,12 @@ export function parseProgramOptions(options: object): Result<Options> {
   const machine = { addresses: interfaceAddresses(), isOnPlatform: false };
   const dataDir = given.value.has("data-dir") ? values.value.dataDir : undefined;
   return combineValues(given.value, { ...values.value, dataDir }, machine);
+}
+
+/** Returns what the log must say about the valid options of a program. */
+export function warningsAboutProgramOptions(options: object): readonly string[] {
+  const given = readProgramOptions(optionTable, options);
+  return given.ok ? [...warningsAbout(optionTable, given.value)] : [];
 }
 
 /** Checks that the values are compatible, and adds the derived settings. */
