@@ -12,13 +12,13 @@ import { createArrivalQueue } from "./admission/arrival-queue.ts";
 import { emptyBlocklist } from "./admission/blocklist.ts";
 import { createClientIps } from "./admission/client-ips.ts";
 import { createRequestRules } from "./admission/host-and-origin.ts";
-import { listenOn, readCertificate } from "./admission/http-server.ts";
+import { readCertificate, requirePort } from "./admission/http-server.ts";
 import { createRelayContext } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import { createMemoryNames, createNameQuotas } from "./base/memory-names.ts";
 import { withProvisionalNames } from "./base/provisional-names.ts";
 import { startInOrder, unwrapOrThrow } from "./base/startup.ts";
-import { createRelay } from "./mesh/relay.ts";
+import { createRelay, requireMeshPort } from "./mesh/relay.ts";
 import type { RelayOptions } from "./options/options.ts";
 import { createPlaza } from "./plaza/plaza.ts";
 import { openUplink } from "./plaza/uplink.ts";
@@ -68,7 +68,7 @@ export function startStandaloneRelay(
     const { lastWills } = plaza;
     const relay = createRelay({ ...shared, plaza, uplink, onArrival: lastWills.cancel }, options);
     atStop(relay.stop);
-    unwrapOrThrow(await relay.listen());
+    relay.listen(await requireMeshPort(options, atStop));
     const admit = async () => ({ village: firstVillage, lastWills, bootstrapPeers: [] });
 
     // The HTTP port.
@@ -95,7 +95,8 @@ export function startStandaloneRelay(
       outages: () => ({ plaza: plaza.outageReason() }),
     });
     atStop(() => web.close());
-    const port = unwrapOrThrow(await listenOn(web, { ...options, optionToChange: "--port" }));
+    const { port, serve } = await requirePort({ ...options, optionToChange: "--port" }, atStop);
+    serve(web);
     return addressesOf(options, port, uplink?.addresses ?? []);
   });
 }

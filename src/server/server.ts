@@ -1,13 +1,12 @@
 /**
  * The composition root of the server (docs/explanation/server.md). Components start in the order in
  * which they appear here, and stop in reverse order. If one fails to start, those before it are
- * stopped.
+ * stopped. Whatever can refuse a start belongs in preflight.ts, which runs before the first write.
  */
 
-import type { Server } from "node:net";
 import { createSystemClock } from "../adapters/clock.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
-import { err, ok, type Result } from "../nara/base/result.ts";
+import { err, type Result } from "../nara/base/result.ts";
 import { scopeClock } from "../nara/base/scoped-clock.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
@@ -15,22 +14,14 @@ import type { Nara } from "../nara/nara.ts";
 import { createArrivalQueue } from "../relay/admission/arrival-queue.ts";
 import { createClientIps } from "../relay/admission/client-ips.ts";
 import { createRequestRules } from "../relay/admission/host-and-origin.ts";
-import {
-  explainListenError,
-  hostAndPort,
-  listenOn,
-  readCertificate,
-  tryToListen,
-} from "../relay/admission/http-server.ts";
+import { hostAndPort } from "../relay/admission/http-server.ts";
 import { quotaPerHolder } from "../relay/base/name-registry.ts";
 import { withProvisionalNames } from "../relay/base/provisional-names.ts";
 import { type AtStop, startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";
 import type { NaraInVillage } from "../relay/mesh/connected-naras.ts";
 import { publicAddressFilterOf, resolveHost } from "../relay/mesh/egress-policy.ts";
 import { createRelay } from "../relay/mesh/relay.ts";
-import { openUplink } from "../relay/plaza/uplink.ts";
 import { addressesOf, type ListeningRelay } from "../relay/process/banner.ts";
-import { loadBuiltPage } from "../relay/web/static-pages.ts";
 import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { openBlocklist } from "./access/blocklist.ts";
@@ -42,17 +33,14 @@ import { createPushEgress } from "./api/push-egress.ts";
 import { createContext } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import type { MetricsSample } from "./base/metrics.ts";
-import { type Cluster, openCluster } from "./cluster/cluster.ts";
 import { createClusterRelays } from "./cluster/cluster-relays.ts";
 import { createOccupancy } from "./cluster/occupancy.ts";
 import { openErasures } from "./erasure/erasures.ts";
-import { capabilitiesOf } from "./options/capabilities.ts";
-import type { Options } from "./options/options.ts";
+import { type PreflightDeps, runPreflight } from "./preflight.ts";
 import { createAppearanceLookUps } from "./residents/appearances.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { openRecentGuests } from "./residents/recent-guests.ts";
 import { createResidentRelay } from "./residents/resident-mesh.ts";
-import { chooseResidents } from "./residents/souls.ts";
 import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents.ts";
 import { createDailyQuota, watchCapacity } from "./store/capacity.ts";
 import { onStoreError } from "./store/failures.ts";
@@ -71,13 +59,8 @@ import { createServerPages } from "./web/server-pages.ts";
 import { createServerRoutes } from "./web/server-routes.ts";
 import { startWebApis } from "./web/web-apis.ts";
 
-export interface ServerDeps {
-  readonly options: Options;
+export interface ServerDeps extends PreflightDeps {
   readonly log: Log;
-  /** The folder with the built web app. */
-  readonly pageFolder: string;
-  /** Replaces the store, the bus and the leases that the options select. For fault injection. */
-  readonly cluster?: Cluster | undefined;
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
 }
 
@@ -108,17 +91,15 @@ async function startComponents(
   deps: ServerDeps,
   atStop: AtStop,
 ): Promise<Omit<RunningServer, "stop">> {
-  const { options, log, pageFolder, createResident } = deps;
-  const { host, publicUrl, embedOn, certificateFiles } = options;
+  const { options, log, createResident } = deps;
+  const { host, publicUrl, embedOn } = options;
   const clock = scopeClock(createSystemClock());
   atStop(clock.close);
   const context = createContext(log, clock);
-  const builtPage = unwrapOrThrow(loadBuiltPage(pageFolder));
-  const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
+  const checked = await runPreflight(context, deps, atStop);
+  const { builtPage, certificate, cluster, first, capabilities, uplink, ports } = checked;
 
   // Storage and clustering.
-  const cluster = deps.cluster ?? unwrapOrThrow(await openCluster(context, options));
-  atStop(cluster.close);
   unwrapOrThrow(
     await upgradeFormat({
       store: cluster.store,
@@ -127,6 +108,7 @@ async function startComponents(
       notify: (text) => log({ level: "warn", service: "store", text }),
     }),
   );
+  await cluster.store.probe?.();
   unwrapOrThrow(await ensureFormat(cluster.store));
   // Entries expire only in open tables, so also open those that the options leave unused.
   for (const spec of Object.values(tables)) cluster.store.table(spec);
@@ -138,14 +120,11 @@ async function startComponents(
   const occupancy = createOccupancy(context.clock, bus);
   atStop(occupancy.stop);
   atStop(serveStatus(bus, occupancy, options.maxUsers));
-  const first = unwrapOrThrow(await chooseResidents({ ...context, store }, options));
-  atStop(() => first.release?.());
-  const { identities } = first;
-  const capabilities = capabilitiesOf(options, store, identities.length);
+  const identities = await first.settle();
   const bootstrapPeers = identities.map((identity) => bootstrapPeerOf(context.crypto, identity));
 
   // Access control and rate limits.
-  const blocklist = unwrapOrThrow(await openBlocklist({ ...context, store, bus }, options));
+  const blocklist = await openBlocklist({ ...context, store, bus }, options, checked.blocklistFile);
   atStop(blocklist.stop);
   const removals = openRemovals({ clock, blocklist, erasures });
   atStop(removals.stop);
@@ -160,7 +139,6 @@ async function startComponents(
   );
 
   // Names, and villages, each with its own plaza.
-  const uplink = unwrapOrThrow(await openUplink(context, options));
   const { rows, ...storedNames } = createStoredNames({ store, clock, residents: bootstrapPeers });
   const names = withProvisionalNames(storedNames, uplink, context.warn);
   const shared = {
@@ -230,23 +208,22 @@ async function startComponents(
 
   // The residents.
   const onRequestError = context.boundaryAt("resident").report;
-  const residents = unwrapOrThrow(
-    await prepareResidents({
-      ...shared,
-      options,
-      identities,
-      assignments,
-      appearances,
-      recentGuests,
-      relay: createResidentRelay({ ...shared, relay, otherRelays, identities }),
-      createResident: (identity, ports, memory) =>
-        createResident(
-          identity,
-          { ...ports, onRequestError, isBlocked: blocklist.hasNara },
-          memory,
-        ),
-    }),
-  );
+  const residents = prepareResidents({
+    ...shared,
+    options,
+    identities,
+    eventFiles: checked.eventFiles,
+    assignments,
+    appearances,
+    recentGuests,
+    relay: createResidentRelay({ ...shared, relay, otherRelays, identities }),
+    createResident: (identity, hostPorts, memory) =>
+      createResident(
+        identity,
+        { ...hostPorts, onRequestError, isBlocked: blocklist.hasNara },
+        memory,
+      ),
+  });
 
   // Monitoring.
   const outages = () => ({
@@ -316,23 +293,20 @@ async function startComponents(
     outages,
   });
   atStop(() => web.close());
-  const port = unwrapOrThrow(await listenOn(web, { ...options, optionToChange: "--port" }));
-  unwrapOrThrow(await relay.listen());
+  ports.web.serve(web);
+  relay.listen(ports.mesh);
   const tcp = createTcpServer(clientIps, context.boundaryAt("mqtt"), (client) =>
     villages.first.admit(client, residents),
   );
   atStop(() => tcp.close());
-  const tcpPort = unwrapOrThrow(await openMqttPort(tcp, options, log));
-  const apis = options.api === undefined ? [] : residents.webApis();
-  const webApis = unwrapOrThrow(
-    await startWebApis({
-      ...shared,
-      boundary: context.boundaryAt("web-api"),
-      host,
-      port: options.api ?? 0,
-      apis,
-    }),
-  );
+  ports.mqtt?.serve(tcp);
+  const webApis = startWebApis({
+    ...shared,
+    boundary: context.boundaryAt("web-api"),
+    host,
+    ports: ports.webApis,
+    apis: options.api === undefined ? [] : residents.webApis(),
+  });
   atStop(webApis.stop);
 
   // The residents start last and stop first.
@@ -343,35 +317,11 @@ async function startComponents(
   atStop(watchHeap(createHeapGuard({ ...context, ...guarded })));
 
   const tcpHost = (options.isPlazaTcpRequired && options.lanAddresses[0]) || options.plazaTcpHost;
-  const tcpAddresses = tcpPort ? [`mqtt://${hostAndPort(tcpHost, tcpPort)}`] : [];
+  const tcpAddresses = ports.mqtt ? [`mqtt://${hostAndPort(tcpHost, ports.mqtt.port)}`] : [];
   return {
-    ...addressesOf(options, port, uplink?.addresses ?? tcpAddresses),
+    ...addressesOf(options, ports.web.port, uplink?.addresses ?? tcpAddresses),
     residents: identities.map(({ name }) => name),
     webApis: webApis.urls,
     exportEvents: residents.exportEvents,
   };
-}
-
-/**
- * Resolves with the port of `--plaza-tcp`, or with undefined if there is none. Pages do not need
- * it, so the server runs without the default port if a broker such as Mosquitto has it.
- */
-async function openMqttPort(
-  server: Server,
-  { plazaTcpHost: host, plazaTcp: port, isPlazaTcpRequired }: Options,
-  log: Log,
-): Promise<Result<number | undefined>> {
-  if (port === undefined) return ok(undefined);
-  const opened = await tryToListen(server, { host, port });
-  if (opened.ok) return opened;
-  const problem = await explainListenError(opened.error, {
-    host,
-    port,
-    optionToChange: "--plaza-tcp",
-  });
-  if (isPlazaTcpRequired) return err(`${problem}, or none with \`--plaza-tcp off\``);
-  const effect = opened.error.code === "EADDRINUSE" ? "reach another broker" : "cannot connect";
-  const text = `${problem}. Until then, pages work, but MQTT clients on port ${port} ${effect}`;
-  log({ level: "warn", service: "plaza", text });
-  return ok(undefined);
 }

@@ -22,7 +22,8 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import type { Boundary } from "../base/boundary.ts";
 import { limits } from "../base/limits.ts";
-import { errorReason, readTextFile } from "../base/text-file.ts";
+import { type AtStop, unwrapOrThrow } from "../base/startup.ts";
+import { errorReason, readTextFileLossy } from "../base/text-file.ts";
 import { type ClientIp, type ClientIps, limitMessages, type MemoryHold } from "./client-ips.ts";
 import type { AccessError } from "./host-and-origin.ts";
 
@@ -51,7 +52,7 @@ export interface HttpServerDeps {
   upgrade?(request: IncomingMessage, head: Buffer, clientIp: ClientIp, limit?: string): void;
 }
 
-/** Creates the server without listening. See `listenOn`. */
+/** Creates the server without listening. See `reservePort`. */
 export function createHttpServer(deps: HttpServerDeps): Server {
   const { clientIps, boundary, tls, upgrade } = deps;
   const { deadlineMs, heartbeatMs } = limits.connection;
@@ -247,10 +248,38 @@ export interface ListenOptions extends ListenAddress {
   readonly optionToChange: string | undefined;
 }
 
-/** Starts listening. Resolves with the port, or with an error message for the operator. */
-export async function listenOn(server: NetServer, options: ListenOptions): Promise<Result<number>> {
-  const opened = await tryToListen(server, options);
-  return opened.ok ? opened : err(await explainListenError(opened.error, options));
+/** A port that is bound before its server exists. Until `serve`, it closes every connection. */
+export interface ReservedPort {
+  readonly port: number;
+  /** Hands the port over to a server. This cannot fail. */
+  serve(server: NetServer): void;
+  release(): void;
+}
+
+/** Binds a port. The error has the system's code, and a message for the operator. */
+export async function reservePort(
+  options: ListenOptions,
+): Promise<Result<ReservedPort, { readonly code: string | undefined; readonly message: string }>> {
+  const holder = new NetServer((socket) => socket.destroy());
+  const opened = await tryToListen(holder, options);
+  if (!opened.ok)
+    return err({
+      code: opened.error.code,
+      message: await explainListenError(opened.error, options),
+    });
+  return ok({
+    port: opened.value,
+    serve: (server) => void server.listen(holder),
+    release: () => void holder.close(),
+  });
+}
+
+/** Reserves a port until the process stops, or aborts `startInOrder`. */
+export async function requirePort(options: ListenOptions, atStop: AtStop): Promise<ReservedPort> {
+  const reserved = await reservePort(options);
+  const port = unwrapOrThrow(reserved.ok ? reserved : err(reserved.error.message));
+  atStop(port.release);
+  return port;
 }
 
 export function tryToListen(
@@ -260,7 +289,7 @@ export function tryToListen(
   return new Promise((resolve) => {
     const onError = (error: Error): void => resolve(err(error));
     server.on("error", onError);
-    server.listen(port, host, () => {
+    server.listen({ port, host, exclusive: true }, () => {
       server.off("error", onError);
       resolve(ok((server.address() as AddressInfo).port));
     });
@@ -290,7 +319,7 @@ export function hostAndPort(host: string, port: number): string {
   return `${name.includes(":") ? `[${name}]` : name}:${port}`;
 }
 
-export async function explainListenError(
+async function explainListenError(
   error: NodeJS.ErrnoException,
   { host, port, optionToChange }: ListenOptions,
 ): Promise<string> {
@@ -375,7 +404,7 @@ function readPem<Parsed>(
   what: string,
   parse: (text: string) => Parsed,
 ): Result<{ readonly text: string; readonly parsed: Parsed }> {
-  const text = readTextFile(file);
+  const text = readTextFileLossy(file);
   if (!text.ok) return err(`${what} file ${file} ${text.error}`);
   try {
     return ok({ text: text.value, parsed: parse(text.value) });

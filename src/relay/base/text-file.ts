@@ -1,7 +1,7 @@
 /** Reads text files, and describes system errors for the operator. */
 
 import { createReadStream, readFileSync } from "node:fs";
-import { getSystemErrorMap } from "node:util";
+import { getSystemErrorMap, TextDecoder } from "node:util";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 
 /** Returns the code of a system error, such as `ENOENT`, or undefined if the error has no code. */
@@ -20,17 +20,8 @@ export function errorReason(error: unknown): string | undefined {
 /**
  * Reads a UTF-8 file, without its byte order mark. The error has a form such as "cannot be read
  * (reason)", so that the caller can put the file's name in front of it.
- * @param ifMissing the text to return if the file does not exist. Without it, a missing file is an
- *   error
  */
-export function readTextFile(file: string, ifMissing?: string): Result<string> {
-  try {
-    return ok(strictDecoder().decode(readFileSync(file)));
-  } catch (error) {
-    if (ifMissing !== undefined && errorCode(error) === "ENOENT") return ok(ifMissing);
-    return err(describeReadError(error));
-  }
-}
+export const readTextFile = (file: string): Result<string> => decodeFile(file, strictDecoder());
 
 /** Returns the error that `readTextFile` would, for a file that may not fit in memory. */
 export async function checkTextFile(file: string): Promise<Result<void>> {
@@ -45,16 +36,17 @@ export async function checkTextFile(file: string): Promise<Result<void>> {
 }
 
 /**
- * Like `readTextFile`, but replaces invalid bytes. It is for files that programs write, in which one
- * bad record must not hide the others.
+ * Like `readTextFile`, but replaces invalid bytes with U+FFFD. It is for files in which a comment or
+ * one bad record must not hide the rest.
+ * @param ifMissing the text to return if the file does not exist. Without it, a missing file is an
+ *   error
  */
-export function readTextFileLossy(file: string): Result<string> {
-  try {
-    return ok(new TextDecoder().decode(readFileSync(file)));
-  } catch (error) {
-    return err(describeReadError(error));
-  }
-}
+export const readTextFileLossy = (file: string, ifMissing?: string): Result<string> =>
+  decodeFile(file, new TextDecoder(), ifMissing);
+
+/** Returns an error if a part of the result of `readTextFileLossy` was not UTF-8. */
+export const findEncodingError = (text: string): string | undefined =>
+  /[\0\ufffd]/.test(text) ? `this ${notUtf8}` : undefined;
 
 /** Splits a text at the line endings of any system. */
 export const linesOf = (text: string): readonly string[] => text.split(/\r\n?|\n/);
@@ -63,9 +55,20 @@ export const linesOf = (text: string): readonly string[] => text.split(/\r\n?|\n
 export const formatCodePoint = (character: string): string =>
   `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
 
+function decodeFile(file: string, decoder: TextDecoder, ifMissing?: string): Result<string> {
+  try {
+    return ok(decoder.decode(readFileSync(file)));
+  } catch (error) {
+    if (ifMissing !== undefined && errorCode(error) === "ENOENT") return ok(ifMissing);
+    return err(describeReadError(error));
+  }
+}
+
+const notUtf8 = "is not UTF-8 text. Save the file with the encoding UTF-8";
+
 const strictDecoder = () => new TextDecoder("utf-8", { fatal: true });
 
 const describeReadError = (error: unknown): string =>
   errorCode(error) === "ERR_ENCODING_INVALID_ENCODED_DATA"
-    ? "is not UTF-8 text. Save it with the encoding UTF-8"
+    ? notUtf8
     : `cannot be read (${errorReason(error)})`;

@@ -9,7 +9,6 @@
 
 import type { Socket } from "node:net";
 import type { BootstrapPeer, ErasedNaras, RelayStatus } from "../../nara/base/ports.ts";
-import { ok, type Result } from "../../nara/base/result.ts";
 import { isGoAddress } from "../../nara/mesh/wire/protocol.ts";
 import { firstVillage, storeFailureReason } from "../../tunnel/handshake.ts";
 import type { SendRequest } from "../../tunnel/tunnel.ts";
@@ -17,12 +16,13 @@ import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";
 import type { RequestRules } from "../admission/host-and-origin.ts";
-import { type HttpExchange, listenOn } from "../admission/http-server.ts";
+import { type HttpExchange, type ReservedPort, requirePort } from "../admission/http-server.ts";
 import { type RelayContext, waitUntil } from "../base/context.ts";
 import { onUnavailable } from "../base/failures.ts";
 import { dayMs } from "../base/limits.ts";
 import type { QuotaOf } from "../base/name-registry.ts";
 import type { ProvisionalNames } from "../base/provisional-names.ts";
+import type { AtStop } from "../base/startup.ts";
 import type { RelayPlaza } from "../plaza/plaza.ts";
 import type { BrokerUplink } from "../plaza/uplink.ts";
 import { type RelayEndpoint, warningsAboutEndpoint } from "./addresses.ts";
@@ -81,8 +81,8 @@ export interface Relay {
   routeFrom(nara: NaraInVillage, clientIp: ClientIp): SendRequest;
   /** Returns the peers that a connected nara can discover. */
   directoryOf(requester: NaraInVillage, bootstrapPeers: readonly BootstrapPeer[]): Directory;
-  /** Opens the mesh port, unless the mesh is private. An error is a message for the operator. */
-  listen(): Promise<Result<unknown>>;
+  /** Serves the port of `requireMeshPort`. */
+  listen(port: ReservedPort | undefined): void;
   /** Forwards a request that has arrived on the main port. */
   forwardToNara(exchange: HttpExchange, recipient: IngressTarget): Promise<void>;
   status(): RelayStatus;
@@ -105,6 +105,13 @@ type RelayGauge =
 const goingAwayText = "the relay is shutting down";
 /** How long a shutdown waits for requests in flight. */
 const drainMs = 1000;
+
+/** Reserves the mesh port, unless the mesh is private. */
+export const requireMeshPort = async (
+  { endpoint, meshBindHost: host }: RelaySettings,
+  atStop: AtStop,
+): Promise<ReservedPort | undefined> =>
+  endpoint && requirePort({ host, port: endpoint.port, optionToChange: undefined }, atStop);
 
 export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
   const { clock, metrics, blocklist, clientIps, plaza, names } = deps;
@@ -189,12 +196,11 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     connected,
     routeFrom: routes.fromNara,
     directoryOf,
-    async listen() {
-      if (endpoint === undefined) return ok(undefined);
+    listen(port) {
+      if (endpoint === undefined) return;
       for (const text of warningsAboutEndpoint(endpoint))
         deps.log({ level: "warn", service: "mesh", text });
-      const { meshBindHost: host } = settings;
-      return listenOn(meshServer, { host, port: endpoint.port, optionToChange: undefined });
+      port?.serve(meshServer);
     },
     forwardToNara: (exchange, recipient) => forwardExchange(ingress, exchange, recipient),
     status,

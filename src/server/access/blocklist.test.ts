@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { reserveName } from "../../../tests/support/name-rows.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { LogLine } from "../../nara/base/ports.ts";
+import { ok } from "../../nara/base/result.ts";
 import { generateName, isValidPeerName } from "../../nara/identity/names.ts";
 import { unwrapOrThrow } from "../../relay/base/startup.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
@@ -14,6 +15,7 @@ import { createMemoryStore } from "../store/memory-store.ts";
 import { requirePosix } from "../testing/platform.ts";
 import { classifyTarget, formatName, parseTarget } from "./block-target.ts";
 import { openBlocklist } from "./blocklist.ts";
+import { requireBlocklistFile } from "./blocklist-file.ts";
 
 function setUp(content?: string | Uint8Array) {
   const folder = mkdtempSync(join(tmpdir(), "nara-blocklist-"));
@@ -24,12 +26,13 @@ function setUp(content?: string | Uint8Array) {
   const clock = createVirtualClock();
   const store = createMemoryStore(clock);
   const open = async (isBlocklistRequired = false) => {
-    const opened = await openBlocklist(
-      { store, clock, bus: createMemoryBus(), log: lines.notify },
-      { blocklist: file, isBlocklistRequired, contact: undefined },
-    );
-    if (opened.ok) onTestFinished(opened.value.stop);
-    return opened;
+    const options = { blocklist: file, isBlocklistRequired, contact: undefined };
+    const initial = requireBlocklistFile(options, lines.notify);
+    if (!initial.ok) return initial;
+    const deps = { store, clock, bus: createMemoryBus(), log: lines.notify };
+    const opened = await openBlocklist(deps, options, initial.value);
+    onTestFinished(opened.stop);
+    return ok(opened);
   };
   const logged = (part: string) =>
     new Promise<string>((resolve) => lines.add(({ text }) => text.includes(part) && resolve(text)));
@@ -42,14 +45,10 @@ const seeded = { seed: 1, numRuns: 1000 };
 test.for([
   ["203.0.113.1-203.0.113.9", "looks like a range of addresses"],
   ["203.0.113.256", "looks like an IP address"],
-  ["Noisy-Bear-189", "is not a plain name"],
-  ["Zoë", "write name:Zoë"],
-  ["Lisa_B", "write name:Lisa_B"],
-  ["203.0.113.5/2", "all of 192.0.0.0/2"],
-  ["203.0.113.5/0", "all of 0.0.0.0/0"],
-  ["::ffff:203.0.113.0/24", "all of ::/24"],
+  ["203.0.113", "write name:203.0.113"],
+  ["10.x.x.x", "looks like an IP address"],
+  ["::ffff:203.0.113.0/24", "all of ::/24, but may mean 203.0.113.0/24"],
   ["spam.example", "looks like a host name"],
-  ["tr\u{43e}ll", "is not a plain name"],
   ["troll\u{200b}", "U+200B"],
   ["troll, eve", "Give one entry"],
   ["A".repeat(43), "not a public key"],
@@ -73,15 +72,41 @@ test("an address or a key with a typo never passes as a name", () => {
   );
 });
 
-test("a generated name is accepted as it is, and refused in any other case", () => {
-  const name = fc.string({ minLength: 1 }).map(generateName);
+test.for(["Lisa", "3cpo", "007", "my_bot", "zoë", "Lisa.B", "r2.d2", "bot.2", "-troll", "李明"])(
+  "the line %s blocks that name",
+  async (name) => {
+    const list = unwrapOrThrow(await setUp(`${name}\n`).open());
+    expect([...list.naras()]).toEqual([name]);
+  },
+);
+
+test("a name that resembles nothing else means itself, with or without its prefix, in NFC or NFD", () => {
+  const word = fc.string({ unit: fc.constantFrom(..."aZ07_-ëЖ李"), minLength: 1, maxLength: 31 });
+  const names = fc.oneof(
+    word.filter((name) => /\p{L}/u.test(name) || /^\d{1,7}$/.test(name)),
+    fc.mixedCase(fc.string({ minLength: 1 }).map(generateName)),
+  );
   fc.assert(
-    fc.property(
-      fc.mixedCase(name),
-      (text) => parseTarget(text).ok === (text === text.toLowerCase()),
-    ),
+    fc.property(names, fc.constantFrom("", "name:"), fc.boolean(), (name, prefix, isNfd) => {
+      const parsed = unwrapOrThrow(parseTarget(prefix + name.normalize(isNfd ? "NFD" : "NFC")));
+      expect(parsed).toBe(name.startsWith("-") ? `name:${name}` : name);
+    }),
     seeded,
   );
+});
+
+test("a range with bits beyond its prefix blocks its network, which the log names", async () => {
+  const { open, logged } = setUp("eve\n172.17.0.1/16\n");
+  const notice = logged("covers");
+  const list = unwrapOrThrow(await open());
+  expect(["172.17.9.9", "172.18.0.1"].map(list.hasAddress)).toEqual([true, false]);
+  expect(await notice).toContain("line 2: 172.17.0.1/16 covers all of 172.17.0.0/16");
+});
+
+test("the encoding of a comment does not matter, but that of a name does", async () => {
+  const open = (text: string) => setUp(Buffer.from(text, "latin1")).open();
+  expect([...unwrapOrThrow(await open("# año\neve # Zoë\n")).naras()]).toEqual(["eve"]);
+  expect(await open("eve\nzoë\n")).toEqual(refusal("line 2: this is not UTF-8"));
 });
 
 test("every name can be blocked in the form in which commands print it", () => {
@@ -128,7 +153,7 @@ test("no block is lifted while the file is invalid or missing", async () => {
   const { file, open, logged } = setUp("troll\n");
   const list = unwrapOrThrow(await open(true));
   const blocked = () => ["troll", "eve"].filter((name) => list.hasNara(name));
-  writeFileSync(file, "Troll\neve\n");
+  writeFileSync(file, "troll?\neve\n");
   await logged("no block is lifted");
   expect(blocked()).toEqual(["troll", "eve"]);
   rmSync(file);
@@ -140,7 +165,7 @@ test("no block is lifted while the file is invalid or missing", async () => {
 });
 
 test("a failed start names the first ten invalid lines, and counts the rest", async () => {
-  const { lines, open } = setUp("Troll\n".repeat(25));
+  const { lines, open } = setUp("troll?\n".repeat(25));
   const named: string[] = [];
   lines.add(({ text }) => named.push(/line \d+|and \d+ more/.exec(text)?.[0] ?? text));
   expect(await open()).toEqual(refusal("line 1: "));

@@ -4,30 +4,31 @@
  * cluster shares, and this server's blocklist file.
  */
 
-import { lstatSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import pLimit from "p-limit";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
-import { err, ok, type Result } from "../../nara/base/result.ts";
+import { ok, type Result } from "../../nara/base/result.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
 import { type IpRange, isInRanges, parseIpRanges } from "../../relay/base/network-address.ts";
-import { linesOf, readTextFile } from "../../relay/base/text-file.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { openNameRows } from "../store/name-rows.ts";
 import type { Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import { classifyTarget, parseTarget, withoutNamePrefix } from "./block-target.ts";
+import { classifyTarget, withoutNamePrefix } from "./block-target.ts";
+import {
+  abridge,
+  type BlocklistFile,
+  type FileOptions,
+  readBlocklistFile,
+} from "./blocklist-file.ts";
 
 /** An empty message on this subject makes all servers reload the table. */
 export const blocksChangedSubject = "blocks changed";
 /** Bus messages can be lost, so the table is also polled. */
 const pollIntervalMs = 60_000;
-
-/** A file that is not a blocklist at all must not flood the log. */
-const maxMessages = 10;
 
 export const unknownNameNotice = "The server does not know this name. Check the spelling.";
 
@@ -44,30 +45,18 @@ interface BlocklistDeps {
   readonly log: Log;
 }
 
-interface FileOptions {
-  /** The path of the file. */
-  readonly blocklist: string | undefined;
-  readonly isBlocklistRequired: boolean;
-}
-
 /**
- * Loads the blocklist, and watches the table and the file for changes. Returns an error if the file
- * cannot be read or has an invalid line. If that happens later, no block is lifted until the file is
- * valid again.
+ * Loads the blocklist, and watches the table and the file for changes. If the file becomes unreadable
+ * or gets an invalid line, no block is lifted until it is valid again.
+ *
+ * @param initial the result of `requireBlocklistFile`
  */
 export async function openBlocklist(
   { store, bus, clock, log }: BlocklistDeps,
   options: FileOptions & { readonly contact: string | undefined },
-): Promise<Result<ServerBlocklist>> {
-  const initial = readBlocklistFile(options);
-  if (!initial.ok) return initial;
+  initial: BlocklistFile,
+): Promise<ServerBlocklist> {
   const warn = (text: string): void => log({ level: "warn", service: "blocklist", text });
-  const [firstError, ...otherErrors] = initial.value.errors;
-  // A startup error is one short line.
-  for (const text of otherErrors) warn(text);
-  if (firstError !== undefined)
-    return err(firstError + (otherErrors.length > 0 ? ". The log names more invalid lines" : ""));
-
   const changes = createListeners<void>();
   const lists: Record<"table" | "file", readonly string[]> = { table: [], file: [] };
   let naras = new Set<string>();
@@ -112,20 +101,22 @@ export async function openBlocklist(
   };
 
   let lastErrors: readonly string[] = [];
+  let lastNotices: readonly string[] = [];
   const applyFile = (read: Result<BlocklistFile>): void => {
-    const { targets, errors }: BlocklistFile = read.ok
+    const { targets, errors, notices }: BlocklistFile = read.ok
       ? read.value
-      : { targets: new Map(), errors: [read.error] };
+      : { targets: new Map(), errors: [read.error], notices: [] };
     for (const text of errors.filter((text) => !lastErrors.includes(text)))
       warn(`${text}. Until this is fixed, no block is lifted, and the server cannot restart`);
-    lastErrors = errors;
+    for (const text of notices.filter((text) => !lastNotices.includes(text))) warn(text);
+    [lastErrors, lastNotices] = [errors, notices];
     const before = new Set(lists.file);
     update("file", [...new Set([...(errors.length > 0 ? before : []), ...targets.keys()])]);
     reportUnknownNames([...targets].filter(([target]) => !before.has(target))).catch(
       ignoreStoreError,
     );
   };
-  applyFile(initial);
+  applyFile(ok(initial));
   const loadFile = (): void => applyFile(readBlocklistFile(options));
   const stopWatching = file === undefined ? undefined : watch(file, loadFile);
   const polling = setInterval(() => {
@@ -134,7 +125,7 @@ export async function openBlocklist(
     if (lastErrors.length > 0) loadFile();
   }, pollIntervalMs);
 
-  return ok({
+  return {
     hasNara: (...namesOrKeys: readonly string[]) =>
       namesOrKeys.some((nameOrKey) => naras.has(nameOrKey)),
     naras: () => naras,
@@ -147,7 +138,7 @@ export async function openBlocklist(
       stopWatching?.();
       isStopped = true;
     },
-  });
+  };
 }
 
 /**
@@ -171,48 +162,4 @@ function watch(file: string, onChange: () => void): () => void {
     isStopped = true;
     clearTimeout(timer);
   };
-}
-
-const abridge = (messages: readonly string[], file: string | undefined): readonly string[] =>
-  messages.length <= maxMessages
-    ? messages
-    : [
-        ...messages.slice(0, maxMessages),
-        `blocklist ${file}: and ${messages.length - maxMessages} more`,
-      ];
-
-interface BlocklistFile {
-  /** The valid entries, in their stored form, with their line numbers. */
-  readonly targets: ReadonlyMap<string, number>;
-  /** A message for each of the first invalid lines, and one that counts the rest. */
-  readonly errors: readonly string[];
-}
-
-/** Reads the blocklist file. Only the default file, in the data folder, may be absent. */
-export function readBlocklistFile({
-  blocklist: file,
-  isBlocklistRequired,
-}: FileOptions): Result<BlocklistFile> {
-  if (file === undefined) return ok({ targets: new Map(), errors: [] });
-  const text = readTextFile(file, isBlocklistRequired || isLink(file) ? undefined : "");
-  if (!text.ok) return err(`blocklist ${file} ${text.error}`);
-  const targets = new Map<string, number>();
-  const errors: string[] = [];
-  for (const [index, line] of linesOf(text.value).entries()) {
-    const entry = line.replace(/#.*/, "").trim();
-    if (entry === "") continue;
-    const target = parseTarget(entry);
-    if (target.ok) targets.set(target.value, index + 1);
-    else errors.push(`blocklist ${file}, line ${index + 1}: ${target.error}`);
-  }
-  return ok({ targets, errors: abridge(errors, file) });
-}
-
-/** A link to a missing file is a blocklist that cannot be read, not an absent one. */
-function isLink(file: string): boolean {
-  try {
-    return lstatSync(file).isSymbolicLink();
-  } catch {
-    return false;
-  }
 }

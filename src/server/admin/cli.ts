@@ -13,9 +13,8 @@ import { createMemoryBus } from "../cluster/bus.ts";
 import { createCommandBus } from "../cluster/command-socket.ts";
 import type { Options } from "../options/options.ts";
 import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
+import { deferUpgrade } from "../store/deferred-upgrade.ts";
 import { onStoreError } from "../store/failures.ts";
-import { readUsableFormat } from "../store/format.ts";
-import { upgradeFormat } from "../store/upgrade-format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { type Invocation, usage } from "./command-line.ts";
 import { isServerRunning } from "./status.ts";
@@ -76,13 +75,12 @@ export async function executeCommand(
   const command = await load();
   const execute = async (): Promise<Result<void>> => {
     if (command.replacesData) return command.run(args, deps);
-    const upgraded = await upgradeFormat({
+    const store = await deferUpgrade({
       ...deps,
       isServerRunning: () => isServerRunning(deps),
       notify: deps.printError,
     });
-    const checked = upgraded.ok ? await readUsableFormat(deps.store) : upgraded;
-    return checked.ok ? command.run(args, deps) : checked;
+    return store.ok ? command.run(args, { ...deps, store: store.value }) : store;
   };
   return execute().catch(onStoreError(({ message }) => err(`${name} did not finish: ${message}`)));
 }
@@ -131,7 +129,8 @@ async function connectToData(
     restoreOwner();
     return store;
   }
-  const bus = isExclusive ? createMemoryBus() : createCommandBus(() => connectToServer(folder));
+  const isAlone = isExclusive || "holdsLock" in store.value;
+  const bus = isAlone ? createMemoryBus() : createCommandBus(() => connectToServer(folder));
   const close = async (): Promise<void> => {
     await bus.close();
     await store.value.close();

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { gunzipSync, gzipSync } from "node:zlib";
+import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { forEachFault, withFaults } from "../../../tests/support/faulty-store.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
@@ -186,6 +187,48 @@ test("a corrupt, truncated, foreign, older or newer file changes nothing, even w
     expect(await target.table(tables.mail).list("")).toEqual(["existing"]);
     expect(await target.table(tables.meta).list("")).toEqual([]);
   }
+});
+
+async function setUpText() {
+  const parts = setUp();
+  await parts.source.table(tables.mail).put("zoë", value);
+  await parts.exportFrom(parts.source);
+  const importBytes = async (content: Uint8Array) => {
+    fs.writeFileSync(parts.file, content);
+    const target = createMemoryStore(parts.clock);
+    const result = await parts.importInto(target);
+    return result.ok ? target.table(tables.mail).get("zoë") : result;
+  };
+  return { text: String(gunzipSync(fs.readFileSync(parts.file))), importBytes };
+}
+
+test("an export is the same if it is unzipped, or saved with other line endings, or without the last", async () => {
+  const { text, importBytes } = await setUpText();
+  for (const pack of [bytesOf, gzipSync])
+    for (const start of ["", "\u{feff}"])
+      for (const ending of ["\n", "\r\n", "\r", " \n\n"])
+        for (const end of [ending, ""]) {
+          const saved = start + text.trim().replaceAll("\n", ending) + end;
+          expect(await importBytes(pack(saved))).toEqual(value);
+        }
+});
+
+test("an export that lacks more than its last newline is damaged, whether or not it is zipped", async () => {
+  const { text, importBytes } = await setUpText();
+  const plain = Buffer.from(text.trim());
+  const cuts = [
+    (at: number) => plain.subarray(0, -1 - (at % plain.length)),
+    (at: number) => gzipSync(plain.subarray(0, -1 - (at % plain.length))),
+    (at: number) => gzipSync(plain).subarray(0, -1 - at),
+  ];
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...cuts), fc.nat(plain.length), async (cut, at) => {
+      expect(await importBytes(cut(at))).toEqual(errorWith("damaged"));
+    }),
+    { seed: 1, numRuns: 100 },
+  );
+  for (const damaged of [text.replace(/.*"end".*\n/, ""), text.replace('"value":"', "$&?")])
+    expect(await importBytes(bytesOf(damaged))).toEqual(errorWith("damaged"));
 });
 
 test("no server starts after an import that ran out of storage, and the import can be repeated", async () => {

@@ -1,36 +1,22 @@
 /**
  * `nara-tab export` writes all data to one file, even while servers are modifying it. `nara-tab
  * import` restores that file into a data folder or NATS.
- *
- * The file is gzip-compressed JSON Lines. The CRC-32 of gzip detects corruption.
- *
- * | line | content |
- * |---|---|
- * | first | `{"type":"nara-tab export","format":4,"createdAt":"2026-05-17T12:00:00.000Z"}` |
- * | each entry | `{"type":"entry","table":"naras","key":"alice","writtenMs":…,"value":"BASE64"}` |
- * | last | `{"type":"end","entries":2}` |
- *
- * If a key appears more than once, its last entry wins.
  */
 
 import { existsSync } from "node:fs";
 import { chmod, type FileHandle, mkdtemp, open, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pipeline, Readable } from "node:stream";
-import { constants, createGunzip, createGzip } from "node:zlib";
 import pLimit from "p-limit";
-import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
-import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { errorCode, errorReason } from "../../relay/base/text-file.ts";
+import { errorReason } from "../../relay/base/text-file.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { readBlocklistFile } from "../access/blocklist.ts";
+import { readBlocklistFile } from "../access/blocklist-file.ts";
 import { markMailboxRestored } from "../api/mail.ts";
-import { replaceFile } from "../base/file-system.ts";
+import { assertReplaceable, replaceFile } from "../base/file-system.ts";
 import { createFilteredStore } from "../erasure/filtered-store.ts";
 import { readErasureRecords } from "../erasure/tombstones.ts";
 import { assertUndamaged, hasDamagedStructure } from "../store/data-folder.ts";
@@ -45,11 +31,12 @@ import {
 } from "../store/format.ts";
 import { readSoulsFile, writeSoulsFile } from "../store/souls-file.ts";
 import { repairAdvice } from "../store/sqlite-file.ts";
-import { DamagedEntryError, encodeJson, type Store, type StoredEntry } from "../store/store.ts";
-import { formatSouls, openVillageSouls } from "../store/stored-souls.ts";
+import { DamagedEntryError, encodeJson, type Store } from "../store/store.ts";
+import { formatSouls, parseSouls } from "../store/stored-souls.ts";
 import { type TableSpec, tables } from "../store/tables.ts";
 import { createConverter, deleteOldEntries, oldTables } from "../store/upgrade-format.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
+import { corruptMessage, decodeExport, type ExportedEntry, encodeExport } from "./export-file.ts";
 import { isServerRunning } from "./status.ts";
 
 /**
@@ -192,124 +179,13 @@ async function writeSecretFile(file: string, content: AsyncIterable<Uint8Array>)
   await replaceFile(file, content, 0o600);
 }
 
-interface ExportedEntry extends StoredEntry {
-  /** The `name` of one of the `tables`. */
-  readonly table: string;
-}
-
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
-/**
- * Future formats must preserve these fields, so that this release can reject them with a clear
- * error.
- */
-const headerSchema = v.object({ type: v.literal("nara-tab export"), format: count });
-const lineSchema = v.variant("type", [
-  v.object({
-    type: v.literal("entry"),
-    table: v.string(),
-    key: v.string(),
-    writtenMs: v.number(),
-    value: v.string(),
-  }),
-  v.object({ type: v.literal("end"), entries: count }),
-]);
-
-/** Each chunk that is compressed or decompressed costs a round trip to another thread. */
-const chunkBytes = 65_536;
-
-/**
- * Encodes an export file. If `entries` throws, the error propagates, and the output has no end
- * line.
- */
-async function* encodeExport(
-  entries: AsyncIterable<ExportedEntry>,
-  createdAt: Date,
-): AsyncIterable<Uint8Array> {
-  const toLine = (value: object): string => `${JSON.stringify(value)}\n`;
-  async function* text() {
-    let chunk = toLine({ type: "nara-tab export", format: currentFormat, createdAt });
-    let written = 0;
-    for await (const { value, ...entry } of entries) {
-      chunk += toLine({ type: "entry", ...entry, value: Buffer.from(value).toString("base64") });
-      written += 1;
-      if (chunk.length < chunkBytes) continue;
-      yield chunk;
-      chunk = "";
-    }
-    yield chunk + toLine({ type: "end", entries: written });
-  }
-  yield* pipeline(
-    Readable.from(text()),
-    createGzip({ level: constants.Z_BEST_SPEED, chunkSize: chunkBytes }),
-    () => {},
-  );
-}
-
-/**
- * Decodes an export file, and passes each entry to `handle`. The file is only known to be intact
- * once the promise has resolved, with its format.
- *
- * @throws if the file is corrupt, truncated or in another format
- */
-async function decodeExport(
-  input: AsyncIterable<Uint8Array>,
-  handle: (entry: ExportedEntry) => Promise<void> | undefined,
-): Promise<number> {
-  const text = pipeline(Readable.from(input), createGunzip({ chunkSize: chunkBytes }), () => {});
-  let format: number | undefined;
-  let read = 0;
-  let isComplete = false;
-  try {
-    for await (const lines of splitLines(text))
-      for (const line of lines) {
-        if (format === undefined) {
-          format = parseHeader(line);
-          continue;
-        }
-        const parsed = parseJsonAs(lineSchema, line);
-        if (parsed === undefined || isComplete) throw new Error(corruptMessage);
-        if (parsed.type === "end") isComplete = parsed.entries === read;
-        else await handle({ ...parsed, value: Buffer.from(parsed.value, "base64") });
-        read += 1;
-      }
-  } catch (error) {
-    if (!errorCode(error)?.startsWith("Z_")) throw error;
-    throw new Error(format ? corruptMessage : "the file is damaged, or is not an export");
-  }
-  if (!isComplete || format === undefined) throw new Error(corruptMessage);
-  return format;
-}
-
-const corruptMessage = "the file is damaged or truncated";
-
-/** @throws unless the line is the header of an export in a usable format */
-function parseHeader(line: string): number {
-  const header = parseJsonAs(headerSchema, line);
-  if (header === undefined) throw new Error("the file is not an export of nara-tab");
-  const error = validateFormat(header.format, "the file");
-  if (error !== undefined) throw new Error(error);
-  return header.format;
-}
-
-/**
- * Yields the lines that each chunk completes, with backpressure. `readline` would buffer a thousand lines of up to
- * 1.4 MB each.
- */
-async function* splitLines(input: Readable): AsyncIterable<readonly string[]> {
-  let rest = "";
-  for await (const chunk of input.setEncoding("utf8")) {
-    const [first = "", ...others] = String(chunk).split("\n");
-    const lines = [rest + first, ...others];
-    rest = lines.pop() ?? "";
-    yield lines;
-  }
-}
-
 /** The result of the verification pass over the file. */
 interface Summary {
   readonly format: number;
   readonly entries: number;
   readonly entriesByTable: ReadonlyMap<string, number>;
+  /** The souls of the first village, as they are stored. */
+  readonly soulsText: string;
 }
 
 /** The bytes stay below the 48 MB of pending writes that the store allows. */
@@ -349,8 +225,10 @@ export const importCommand: AdminCommand<ProcessDeps> = {
       file = path === "-" ? await spool(deps) : await open(path);
       const summary = await verifyFile(file, deps);
       await verifyTarget(switches.has("replace"), deps);
+      const updateSoulsFile = await prepareSoulsFile(summary, deps.options.soulsFile);
+      await deps.store.probe?.();
       consequence = "The data is incomplete, so run the import again";
-      return await replaceData(file, summary, deps);
+      return await replaceData(file, summary, updateSoulsFile, deps);
     } catch (error) {
       const source = path === "-" ? "standard input" : path;
       const reason = errorReason(error) ?? errorMessage(error);
@@ -363,16 +241,19 @@ export const importCommand: AdminCommand<ProcessDeps> = {
 
 async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Promise<Summary> {
   let entries = 0;
+  let soulsText = "";
   const entriesByTable = new Map<string, number>();
-  const format = await decodeExport(readFromStart(file), (entry) => {
+  const format = await decodeExport(file, (entry) => {
     const { name } = specOf(entry);
     entriesByTable.set(name, (entriesByTable.get(name) ?? 0) + 1);
+    if (name === tables.souls.name && entry.key === String(firstVillage))
+      soulsText = fromUtf8(entry.value);
     entries += 1;
     showProgress(`Verifying the file (entries so far: ${entries})`);
   });
   if (!isUpgradable(format) && oldTables.some(({ name }) => entriesByTable.has(name)))
     throw new Error(corruptMessage);
-  return { format, entries, entriesByTable };
+  return { format, entries, entriesByTable, soulsText };
 }
 
 async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
@@ -407,6 +288,7 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
 async function replaceData(
   file: FileHandle,
   summary: Summary,
+  updateSoulsFile: (() => Promise<void>) | undefined,
   deps: ProcessDeps,
 ): Promise<Result<void>> {
   const { clock, options, print, showProgress } = deps;
@@ -452,7 +334,7 @@ async function replaceData(
     const sorted = sortByOwner(batch.splice(0));
     while (sorted.length > 0) await Promise.all(sorted.splice(0, concurrentWrites).map(put));
   };
-  await decodeExport(readFromStart(file), (entry) => {
+  await decodeExport(file, (entry) => {
     batchBytes = entry.value.length + (batch.length === 0 ? 0 : batchBytes);
     return batch.push(entry) < maxBatch.entries && batchBytes < maxBatch.bytes
       ? undefined
@@ -461,7 +343,7 @@ async function replaceData(
   await flush();
   await converter?.write(store);
 
-  if (options.soulsFile) await updateSoulsFile(store, options.soulsFile);
+  await updateSoulsFile?.();
   await markFormat(store, currentFormat);
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
@@ -506,16 +388,25 @@ function specOf({ table }: ExportedEntry) {
 }
 
 /**
- * Writes the imported souls to the `--souls` file, which would otherwise override them at the next
- * start.
+ * Returns the step that writes the imported souls to the `--souls` file, which would otherwise
+ * override them at the next start.
+ *
+ * @throws if that step would fail
  */
-async function updateSoulsFile(store: Store, file: string): Promise<void> {
-  const { souls = [] } = await openVillageSouls(store, firstVillage);
+async function prepareSoulsFile({ soulsText }: Summary, file: string | undefined) {
+  if (file === undefined) return undefined;
+  const souls = parseSouls(soulsText);
+  if (!souls.ok) throw new Error(`its souls are damaged (${souls.error})`);
   const current = readSoulsFile(file);
   // Skip the write if nothing changes, because the file may be a read-only secret mount.
-  if (current.ok && formatSouls(current.value) === formatSouls(souls)) return;
-  const written = await writeSoulsFile(file, souls, "replace");
-  if (!written.ok) throw new Error(written.error);
+  if (current.ok && formatSouls(current.value) === formatSouls(souls.value)) return undefined;
+  await assertReplaceable(file).catch((error) => {
+    throw new Error(`souls file ${file} cannot be written (${errorReason(error)})`);
+  });
+  return async (): Promise<void> => {
+    const written = await writeSoulsFile(file, souls.value, "replace");
+    if (!written.ok) throw new Error(written.error);
+  };
 }
 
 /**
@@ -531,17 +422,4 @@ async function spool({ stdin, options }: ProcessDeps): Promise<FileHandle> {
   await rm(folder, { recursive: true });
   await writeFile(file, stdin);
   return file;
-}
-
-/**
- * Reads a file from its start. Unlike a read stream, it leaves the handle open if the consumer
- * stops early.
- */
-async function* readFromStart(file: FileHandle): AsyncIterable<Uint8Array> {
-  for (let position = 0; ; ) {
-    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(chunkBytes), position });
-    if (bytesRead === 0) return;
-    position += bytesRead;
-    yield buffer.subarray(0, bytesRead);
-  }
 }

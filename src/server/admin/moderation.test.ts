@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { reserveName, storeAppearance } from "../../../tests/support/name-rows.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { unwrapOrThrow } from "../../relay/base/startup.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { openBlocklist } from "../access/blocklist.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
@@ -24,7 +23,11 @@ function start() {
   };
   const startServer = async () => {
     const options = { blocklist: undefined, isBlocklistRequired: false, contact: undefined };
-    const blocklist = unwrapOrThrow(await openBlocklist(deps, options));
+    const blocklist = await openBlocklist(deps, options, {
+      targets: new Map(),
+      errors: [],
+      notices: [],
+    });
     onTestFinished(blocklist.stop);
     return blocklist;
   };
@@ -83,23 +86,40 @@ test("a name that is known only from a newspaper is blocked without the newspape
 test("a mistyped target is refused, and one that is already stored can still be removed", async () => {
   const { store, run } = start();
   expect(await run(blockCommand, "203.0.113.256")).toContain("looks like an IP address");
-  expect(await run(blockCommand, "Noisy-Bear-189")).toContain("is not a plain name");
+  expect(await run(blockCommand, "spam.example")).toContain("looks like a host name");
   expect(await run(blockCommand)).toContain("no blocks");
   for (const target of ["203.0.113.256", "Eve", "::ffff:cb00:7106"])
     await store.table(tables.blocks).put(target, utf8("{}"));
-  expect(await run(blockCommand)).toContain("name:Eve");
+  expect(await run(blockCommand)).toContain("name:203.0.113.256");
   for (const target of ["203.0.113.256", "name:Eve", "::ffff:cb00:7106"])
     expect(await run(unblockCommand, target)).toContain("Unblocked");
   expect(await run(blockCommand)).toContain("no blocks");
 });
 
-test("a range with bits beyond its prefix is refused, but a stored one stays in effect", async () => {
+test.for(["Lisa", "3cpo", "007", "my_bot", "zoë"])(
+  "%s is blocked and unblocked with or without its prefix, however it is stored",
+  async (name) => {
+    const { store, run, startServer } = start();
+    const server = await startServer();
+    for (const typed of [name, `name:${name}`]) {
+      expect(await run(blockCommand, typed)).toContain(`Blocked ${name}.`);
+      expect(server.hasNara(name)).toBe(true);
+      await store.table(tables.blocks).put(`name:${name}`, utf8("{}"));
+      await run(unblockCommand, typed);
+      expect(server.hasNara(name)).toBe(false);
+    }
+  },
+);
+
+test("a range with bits beyond its prefix means its network, also if it is stored that way", async () => {
   const { store, run, startServer } = start();
-  const range = "203.0.113.5/24";
-  expect(await run(blockCommand, range)).toContain("would cover all of 203.0.113.0/24");
-  await store.table(tables.blocks).put(range, utf8("{}"));
+  const [range, network] = ["203.0.113.5/24", "203.0.113.0/24"];
   const server = await startServer();
-  expect(server.hasAddress("203.0.113.9")).toBe(true);
-  await run(unblockCommand, range);
-  expect(server.hasAddress("203.0.113.9")).toBe(false);
+  for (const typed of [range, network]) {
+    await store.table(tables.blocks).put("203.0.113.77/24", utf8("{}"));
+    expect(await run(blockCommand, range)).toContain(`${range} covers all of ${network}`);
+    expect(server.hasAddress("203.0.113.9")).toBe(true);
+    await run(unblockCommand, typed);
+    expect(server.hasAddress("203.0.113.9")).toBe(false);
+  }
 });

@@ -7,13 +7,13 @@ import { version } from "../../../package.json";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
 import { classifyTarget, formatTarget } from "../access/block-target.ts";
-import { readBlocklistFile } from "../access/blocklist.ts";
+import { readBlocklistFile } from "../access/blocklist-file.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { nearlyFullRatio } from "../store/capacity.ts";
 import { measureDataFolder } from "../store/data-folder.ts";
-import { currentFormat } from "../store/format.ts";
+import { currentFormat, readFormat } from "../store/format.ts";
 import { decodeJson, encodeJson, type TableUsage } from "../store/store.ts";
 import { maxEntriesOf, type TableSpec, tables } from "../store/tables.ts";
 import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
@@ -62,8 +62,10 @@ export const statusCommand: AdminCommand<ProcessDeps> = {
     const entriesOf = (spec: TableSpec): number =>
       rows.find((row) => row.spec === spec)?.entries ?? 0;
     const reports = entriesOf(tables.reports);
+    const format = await readFormat(store);
+    if (!format.ok) return format;
     const summary = {
-      data: `${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${currentFormat}`,
+      data: `${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${format.value ?? currentFormat}`,
       servers: description,
       users: `${entriesOf(tables.registrations)} with a mailbox or synced data, of at most ${maxUsers}`,
       active: `${online === undefined ? "" : `${online} now, `}${entriesOf(tables.activeUsers)} in the last 24 hours`,

@@ -397,11 +397,14 @@ function minuteOfDayOn({ timeZone, utcOffsetMin = 0 }: PushDevice, atMs: number)
  * Loads the VAPID key pair, and creates it on first use. If the keys change, each page resubscribes
  * at its next visit.
  */
+/** @throws {StoreError} also if the keys are damaged */
+export const readVapidKeys = async (store: Store) =>
+  decodeEntry(tables.pushKeys, keysSchema, await store.table(tables.pushKeys).get("vapid"));
+
 async function loadVapidKeys(store: Store): Promise<v.InferOutput<typeof keysSchema>> {
-  const table = store.table(tables.pushKeys);
   // An existing pair stays, so if several servers start together, the first write wins.
-  await table.create("vapid", encodeJson(generateVAPIDKeys()));
-  const keys = decodeEntry(tables.pushKeys, keysSchema, await table.get("vapid"));
+  await store.table(tables.pushKeys).create("vapid", encodeJson(generateVAPIDKeys()));
+  const keys = await readVapidKeys(store);
   if (keys === undefined) throw new StoreError("the keys for push notifications cannot be written");
   return keys;
 }

@@ -17,6 +17,7 @@ import {
   openSync,
   realpathSync,
   rmSync,
+  statSync,
   symlinkSync,
 } from "node:fs";
 import * as fs from "node:fs/promises";
@@ -47,13 +48,7 @@ export async function replaceFile(
 ): Promise<void> {
   const target = await followLinks(file);
   const old = await fs.stat(target).catch(() => undefined);
-  if (old !== undefined) {
-    // Check explicitly, because a rename would also replace a read-only file, or a device such as
-    // /dev/null.
-    if (!old.isFile())
-      throw Object.assign(new Error(`${file} is not a regular file`), { code: "EINVAL" });
-    await fs.access(target, fs.constants.W_OK);
-  }
+  await assertReplaceable(target);
   const isBinary = (data: object): data is Uint8Array | AsyncIterable<Uint8Array> =>
     data instanceof Uint8Array || Symbol.asyncIterator in data;
   const chunks =
@@ -78,6 +73,21 @@ export async function replaceFile(
     await Promise.allSettled([fs.rm(tempFile, { force: true })]);
     throw error;
   }
+}
+
+/** @throws unless `replaceFile` may write this file, once any missing folders have been created */
+export async function assertReplaceable(file: string): Promise<void> {
+  const target = await followLinks(file);
+  const old = statSync(target, { throwIfNoEntry: false });
+  // A rename would also replace a read-only file, or a device such as /dev/null.
+  if (old?.isFile() === false)
+    throw Object.assign(new Error(`${file} is not a regular file`), { code: "EINVAL" });
+  if (old !== undefined) await fs.access(target, fs.constants.W_OK);
+  let folder = dirname(resolve(target));
+  while (!existsSync(folder) && folder !== dirname(folder)) folder = dirname(folder);
+  if (!statSync(folder).isDirectory())
+    throw Object.assign(new Error(`${folder} is not a folder`), { code: "ENOTDIR" });
+  await fs.access(folder, fs.constants.W_OK);
 }
 
 /** Renames, and flushes the folder, so that a power loss cannot undo the step. */

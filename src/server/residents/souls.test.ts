@@ -67,8 +67,9 @@ async function choose(options: Pick<Options, "souls" | "residents">, store = new
   const deps = { store, random: createSystemRandom(), clock: createSystemClock(), log };
   const chosen = await chooseResidents(deps, { ...options, nats: [] });
   if (!chosen.ok) throw new Error(chosen.error);
-  const { identities, save, release = () => {} } = chosen.value;
+  const { settle, save, release = () => {} } = chosen.value;
   onTestFinished(release);
+  const identities = await settle();
   await save?.();
   return { names: identities.map(({ name }) => name), warnings, release };
 }

@@ -29,7 +29,13 @@ export interface SoulsDeps {
 }
 
 export interface FirstResidents {
-  readonly identities: readonly Identity[];
+  readonly count: number;
+  /**
+   * Returns the residents. The servers of a cluster must agree on them, so there it stores new ones.
+   *
+   * @throws {StoreError}
+   */
+  settle(): Promise<readonly Identity[]>;
   /**
    * Stores the souls. Call it as the last step of startup that can fail, because the next startup
    * assumes that every stored soul has run before.
@@ -44,8 +50,10 @@ export interface FirstResidents {
 const unwrittenText = "the souls of the residents cannot be written";
 
 /**
- * Chooses the residents of the first village, from the souls file, the store or new souls. Returns
- * an error if the souls file is invalid.
+ * Chooses the residents of the first village, from the souls file, the store or new souls. It writes
+ * nothing, and returns an error if the souls file is invalid.
+ *
+ * @throws {StoreError} also if the stored souls are damaged
  */
 export async function chooseResidents(
   deps: SoulsDeps,
@@ -53,22 +61,22 @@ export async function chooseResidents(
 ): Promise<Result<FirstResidents>> {
   const { store, random, log } = deps;
   const warn = (text: string): void => log({ level: "warn", service: "souls", text });
-  const read = file ? readSoulsFile(file) : ok([]);
+  const read = file ? readSoulsFile(file, warn) : ok([]);
   if (!read.ok) return read;
   const given = read.value;
   const countFor = (known: readonly Identity[]) => wanted ?? (known.length || defaultResidents);
+  const entry = await openVillageSouls(store, firstVillage);
   // In a cluster, other servers may already run the stored souls. The file is therefore used only
   // if the store has no souls.
-  if (nats.length > 0)
-    return ok({
-      identities: await soulsOfVillage(deps, firstVillage, countFor(given), { given }),
-    });
+  if (nats.length > 0) {
+    const count = countFor(given);
+    return ok({ count, settle: () => soulsOfVillage(deps, firstVillage, count, { given }) });
+  }
 
-  const entry = await openVillageSouls(store, firstVillage);
   const lock = file ? await lockFile(file) : undefined;
   if (file && !lock) {
     warn(`another server uses ${file}, so the residents of this one have new souls`);
-    return ok({ identities: mintResidents(countFor([]), random) });
+    return ok(settled(mintResidents(countFor([]), random)));
   }
   if (file && !lock?.protects && existsSync(file))
     warn(`${file} cannot be locked. Make sure that no other server uses it`);
@@ -96,11 +104,16 @@ export async function chooseResidents(
       warn(`${file} did not exist. It was created with the souls of the residents`);
   };
   return ok({
-    identities: all.slice(0, countFor(known)),
+    ...settled(all.slice(0, countFor(known))),
     save,
     release: () => lock?.release(),
   });
 }
+
+const settled = (identities: readonly Identity[]): FirstResidents => ({
+  count: identities.length,
+  settle: async () => identities,
+});
 
 interface VillageSoulsOptions {
   /** Used if the store has no souls for this village. */

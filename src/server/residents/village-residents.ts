@@ -16,7 +16,6 @@ import {
   maxBootstrapPeers,
   type Ports,
 } from "../../nara/base/ports.ts";
-import { ok } from "../../nara/base/result.ts";
 import { retry } from "../../nara/base/retry.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
@@ -44,7 +43,7 @@ import type { VillageId } from "../villages/village-plaza.ts";
 import type { VillageAssignments, VillageResidents } from "../villages/villages.ts";
 import type { AppearanceLookUps } from "./appearances.ts";
 import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
-import { createEventFiles } from "./event-import-export.ts";
+import type { createEventFiles } from "./event-import-export.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { claimNeighbourNames } from "./neighbour-names.ts";
 import { minuteOfDay } from "./node-host.ts";
@@ -66,6 +65,7 @@ export interface VillageResidentsDeps extends ServerContext {
   readonly rows: NameRows;
   /** The identities of the first village's residents. */
   readonly identities: readonly Identity[];
+  readonly eventFiles: ReturnType<typeof createEventFiles>;
   readonly assignments: Pick<VillageAssignments, "storeAssignment">;
   readonly appearances: Pick<AppearanceLookUps, "serveVillage">;
   readonly recentGuests: Pick<RecentGuests, "remember">;
@@ -92,16 +92,10 @@ export const bootstrapPeerOf = (
   publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
 });
 
-/**
- * Prepares the residents without starting them. Returns an error if the import or export file is
- * unusable.
- */
-export async function prepareResidents(deps: VillageResidentsDeps) {
-  const { clock, crypto, log, options, names, erasures } = deps;
+/** Prepares the residents without starting them. */
+export function prepareResidents(deps: VillageResidentsDeps) {
+  const { clock, crypto, options, names, erasures, eventFiles } = deps;
   const residentCount = deps.identities.length;
-  const eventFiles = createEventFiles({ options, log, residentCount });
-  const usable = await eventFiles.checkFiles();
-  if (!usable.ok) return usable;
   const withKeys = (identities: readonly Identity[]): Roster => ({
     identities,
     keys: identities.map((identity) => bootstrapPeerOf(crypto, identity)),
@@ -175,7 +169,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
       joinsInFirst.add((nara) => nara.name === name && nara.webApi && resolve(nara.webApi));
     });
 
-  return ok({
+  return {
     /** Returns the names and keys of a village's residents, even if they run on another server. */
     bootstrapPeersOf: async (village: number) => (await rosterOf(village)).keys,
     start,
@@ -194,7 +188,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
     webApis: () => deps.identities.map(webApiOf),
     /** Writes the first village's events to the file of `--export-events`, and logs the result. */
     exportEvents: async () => first && eventFiles.write(first.joined()),
-  });
+  };
 }
 
 type FactoryDeps = Pick<VillageResidentsDeps, "createResident"> & {

@@ -32,7 +32,7 @@ import { createDatabase, describeFailure } from "./sqlite-file.ts";
 import { checkDatabase, orDamaged, type Salvage, salvageDatabase } from "./sqlite-salvage.ts";
 import { openSqliteStore, type SqliteStoreDeps } from "./sqlite-store.ts";
 import { type Store, StoreError } from "./store.ts";
-import { hasOldSchema, upgradeSchema } from "./upgrade.ts";
+import { hasOldSchema } from "./upgrade.ts";
 
 export interface DataFolderDeps extends Omit<SqliteStoreDeps, "file"> {
   readonly folder: string;
@@ -72,8 +72,8 @@ const sizeOf = (paths: readonly string[]): number =>
   }, 0);
 
 /**
- * Locks the data folder and opens its store, which is created or upgraded if necessary. Closing the
- * store releases the lock. An error is one line for the operator, with the remedy.
+ * Locks the data folder and opens its store, which is created if necessary. An existing one is not
+ * written to. Closing the store releases the lock. An error is one line, with the remedy.
  *
  * @param onConnection serves a process that has called `connectToServer`
  */
@@ -100,7 +100,7 @@ export async function openDataFolder(
       `${folder} cannot be locked, because its disk is full or does not support Unix sockets. Free some space, or choose a folder on a local disk with \`--data-dir FOLDER\``,
     );
 
-  let store: ReturnType<typeof openSqliteStore> | undefined;
+  let store: Store | undefined;
   const close = async (): Promise<void> => {
     await store?.close();
     lock.release();
@@ -110,9 +110,7 @@ export async function openDataFolder(
     await finishRepair(folder);
     await deps.prepare?.();
     await ensureDatabase(folder);
-    if (hasOldSchema(paths.database)) upgradeSchema({ ...deps, file: paths.database });
     store = openSqliteStore({ ...deps, file: paths.database });
-    await store.probe();
     return ok({ ...store, close });
   } catch (error) {
     await close();
@@ -120,17 +118,23 @@ export async function openDataFolder(
   }
 }
 
+export interface SharedStore extends Store {
+  /** Set if the store needed the folder's lock, so that no server can be running. */
+  readonly holdsLock?: true;
+}
+
 /** Opens the existing store of a data folder for a command, whether or not a server is using it. */
-export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Store>> {
+export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<SharedStore>> {
   const paths = pathsIn(deps.folder);
   try {
     assertNoOldLayout(deps.folder);
     const needsLock =
       exists(paths.repaired) || (exists(paths.database) && hasOldSchema(paths.database));
     if (needsLock) {
-      const upgraded = await openDataFolder(deps);
-      if (!upgraded.ok) return err(`the data must be upgraded first, but ${upgraded.error}`);
-      await upgraded.value.close();
+      const locked = await openDataFolder(deps);
+      return locked.ok
+        ? ok({ ...locked.value, holdsLock: true })
+        : err(`the data must be upgraded first, but ${locked.error}`);
     }
     if (exists(paths.database)) return ok(openSqliteStore({ ...deps, file: paths.database }));
     return err(

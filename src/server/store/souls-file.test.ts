@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { createIdentity, mintIdentity } from "../../nara/identity/identity.ts";
+import { isGenericName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import { readSoulsFile, writeSoulsFile } from "./souls-file.ts";
 import { formatSouls, parseSouls } from "./stored-souls.ts";
@@ -35,26 +36,51 @@ test("a soul with one wrong character is refused with its line, and is not print
   );
 });
 
-test("a mistyped, missing or replaced name is refused, and so is a soul that is used twice", () => {
+test("a mistyped or missing name is refused, and so is a soul that is used twice", () => {
   expect(read(`${born.name.slice(1)} ${born.soulText}`)).toContain(`is bound to ${born.name}`);
   expect(read(`mario ${maria.soulText}`)).toContain("not bound to this name");
   expect(read(maria.soulText)).toContain("not bound to this name");
-  expect(read(`nara-1 ${born.soulText}`)).toContain(`would be called ${born.name}`);
   expect(read(`${born.soulText}\nbob ${born.soulText}`)).toMatch(
     /line 2: .* already has this soul/,
   );
 });
 
-test("every mismatch needs the word unbound, also a swap, a shortened name and a rename", () => {
+test("a name that may be swapped or shortened needs the word unbound", () => {
   const other = mintIdentity(new Uint8Array(32).fill(1));
-  for (const name of [other.name, born.name.slice(0, -2), "bob"]) {
+  for (const name of [other.name, born.name.slice(0, -2), born.name.slice(0, -4)]) {
     expect(read(`${name} ${born.soulText}`)).toContain(`line 1: the soul is bound to ${born.name}`);
     expect(read(`${name} ${born.soulText} unbound`)).toBe(name);
   }
 });
 
+test("an intact soul runs under a new name, or under its own in place of a default host name", () => {
+  const names = fc.stringMatching(/^[a-z][a-z0-9]{0,9}$/).filter((name) => !isGenericName(name));
+  fc.assert(
+    fc.property(fc.oneof(names, fc.constantFrom("nara-1", "ubuntu")), (name) => {
+      const expected = isGenericName(name) ? born.name : name;
+      expect(read(`${name} ${born.soulText}`)).toBe(expected);
+      const warnings: string[] = [];
+      readSoulsFile(file, (text) => warnings.push(text));
+      expect(warnings).toEqual([expect.stringMatching(`line 1: .* ${expected}`)]);
+    }),
+    { seed: 1, numRuns: 30 },
+  );
+});
+
+test("a repeated resident counts once, but a repeated name with another soul is refused", () => {
+  const line = `${born.name} ${born.soulText}\n`;
+  expect(read(`${line}${line}${born.soulText}`)).toBe(born.name);
+  expect(read(`${line}${born.name} ${maria.soulText} unbound`)).toContain("duplicate name");
+});
+
+test("a comment in another encoding is ignored, and survives new souls", async () => {
+  const content = Buffer.from(`# año\n${born.soulText}`, "latin1");
+  expect(read(content)).toBe(born.name);
+  await writeSoulsFile(file, [maria], "append");
+  expect(readFileSync(file).subarray(0, content.length)).toEqual(content);
+});
+
 test("the word unbound waives only the bond", () => {
-  expect(read(`nara-1 ${born.soulText} unbound`)).toContain(`would be called ${born.name}`);
   const rebound = createIdentity(bindSoul(born.soul.seed, "bob"), "bob");
   for (const { soulText } of [born, rebound])
     expect(read(`${born.soulText}\nbob ${soulText} unbound`)).toContain("would share one key");

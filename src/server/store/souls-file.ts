@@ -5,45 +5,67 @@
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
-import { errorReason, readTextFile } from "../../relay/base/text-file.ts";
+import { isGeneratedName } from "../../nara/identity/names.ts";
+import { errorReason, readTextFileLossy } from "../../relay/base/text-file.ts";
+import { isOneTypoFrom } from "../../relay/options/near-misses.ts";
 import { replaceFile } from "../base/file-system.ts";
 import { formatSouls, parseSoulLines, type SoulLine, unboundMark } from "./stored-souls.ts";
 
-/** Reads a souls file. A missing file yields an empty list. Errors name the file and the line. */
-export function readSoulsFile(file: string): Result<readonly Identity[]> {
-  const text = readTextFile(file, "");
+/**
+ * Reads a souls file. A missing file yields an empty list. Errors name the file and the line.
+ * @param warn is told of each resident whose name is not the one that it may be expected to have
+ */
+export function readSoulsFile(
+  file: string,
+  warn: (text: string) => void = () => {},
+): Result<readonly Identity[]> {
+  const text = readTextFileLossy(file, "");
   if (!text.ok) return err(`souls file ${file} ${text.error}`);
   const lines = parseSoulLines(text.value);
   if (!lines.ok) return err(`souls file ${file}, ${lines.error}`);
   const residents: Identity[] = [];
   for (const line of lines.value) {
-    const resident = parseSoulsFileLine(line, residents);
-    if (!resident.ok) return err(`souls file ${file}, line ${line.number}: ${resident.error}`);
-    residents.push(resident.value);
+    const at = `souls file ${file}, line ${line.number}`;
+    const error = validateLine(line, residents);
+    if (error !== undefined) return err(`${at}: ${error}`);
+    const notice = describeRenaming(line);
+    if (notice !== undefined) warn(`${at}: ${notice}`);
+    residents.push(line.resident);
   }
   return ok(residents);
 }
 
-function parseSoulsFileLine(
-  { givenName, isMarkedUnbound, resident }: SoulLine,
+function validateLine(
+  { isMarkedUnbound, resident }: SoulLine,
   earlier: readonly Identity[],
-): Result<Identity> {
+): string | undefined {
   const { name, soul, bondValid } = resident;
-  if (givenName !== "" && givenName !== name)
-    return err(
-      `its name looks like a default host name, so the resident would be called ${name}. Change or remove the name`,
-    );
   const twin = earlier.find((other) => Buffer.compare(other.soul.seed, soul.seed) === 0);
   if (twin !== undefined)
-    return err(`${twin.name} already has this soul, and the two would share one key`);
+    return `${twin.name} already has this soul, and the two would share one key`;
   // The bond is a soul's only checksum.
-  if (bondValid || isMarkedUnbound) return ok(resident);
+  if (bondValid || isMarkedUnbound) return undefined;
   const original = identityNamed(soul, "");
+  if (original?.bondValid && !mayBeMistakeFor(name, original.name)) return undefined;
   const cause = original?.bondValid
     ? `the soul is bound to ${original.name}, not to ${name}`
     : "the soul is not bound to this name, so the soul has a typo, or its name is wrong or missing";
-  return err(`${cause}. If the line is right, add the word "${unboundMark}" to its end`);
+  return `${cause}. If the line is right, add the word "${unboundMark}" to its end`;
+}
+
+/** A name that resembles the soul's own, or any generated one, may be a typo or another line's. */
+const mayBeMistakeFor = (name: string, original: string): boolean =>
+  isGeneratedName(name) ||
+  isOneTypoFrom(name, original) ||
+  (original.startsWith(name) && name.length >= original.lastIndexOf("-"));
+
+function describeRenaming({ givenName, isMarkedUnbound, resident }: SoulLine): string | undefined {
+  if (givenName !== "" && givenName !== resident.name)
+    return `its name looks like a default host name, so the resident is called ${resident.name}`;
+  if (resident.bondValid || isMarkedUnbound) return undefined;
+  return `the soul is bound to another name, and runs as ${resident.name}. To confirm this, add the word "${unboundMark}" to the line`;
 }
 
 /** Writes a souls file atomically. If the file or its folder is new, only the owner can read it. */
@@ -56,10 +78,11 @@ export async function writeSoulsFile(
     // Add a newline, because the existing file may not end with one.
     const start =
       mode === "append" && existsSync(file)
-        ? `${readFileSync(file, "utf8")}\n`
-        : "# Whoever has one of these souls is that nara.\n";
+        ? [readFileSync(file), utf8("\n")]
+        : [utf8("# Whoever has one of these souls is that nara.\n")];
+    const content = Buffer.concat([...start, utf8(formatSouls(souls, { marksUnbound: true }))]);
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    await replaceFile(file, start + formatSouls(souls, { marksUnbound: true }), 0o600);
+    await replaceFile(file, content, 0o600);
     return ok(undefined);
   } catch (error) {
     return err(`souls file ${file} cannot be written (${errorReason(error)})`);

@@ -57,10 +57,12 @@ type Scrubbing =
 const maxWritesPerCommit = 256;
 const lockPollMs = 5;
 
+/** @param beforeWrite runs outside any transaction. If it throws, the write fails */
 export function createConnection(
   { clock, log }: Pick<ServerContext, "clock" | "log">,
   database: SqliteDatabase,
   file: string,
+  beforeWrite: () => void,
 ): SqliteConnection {
   const wal = takeOverFlushing(database, file);
   database.exec("PRAGMA busy_timeout = 0");
@@ -118,6 +120,8 @@ export function createConnection(
 
   async function commit(writes: readonly PendingWrite[]): Promise<void> {
     try {
+      assertIntact();
+      beforeWrite();
       const acknowledgements = await whenUnlocked(() => transact(writes));
       await wal.flush();
       for (const acknowledge of acknowledgements) acknowledge();

@@ -14,7 +14,6 @@ import { createConnection, type SqliteConnection } from "./sqlite-connection.ts"
 import {
   createDamageError,
   type EntryRow,
-  isIntact,
   openDatabase,
   prepareInsert,
   repairAdvice,
@@ -30,6 +29,7 @@ import {
   type WriteResult,
 } from "./store.ts";
 import { maxEntriesOf, type TableSpec } from "./tables.ts";
+import { openSchema, type SchemaAccess } from "./upgrade.ts";
 
 export interface SqliteStoreDeps extends Pick<ServerContext, "clock" | "log"> {
   /** A file that `createDatabase` has created. */
@@ -48,11 +48,21 @@ const keysPerTurn = 1000;
 export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConnection, "probe"> {
   const { clock, file } = deps;
   const database = openDatabase(file);
+  let schema: SchemaAccess;
+  try {
+    schema = openSchema(database, file, deps.log);
+  } catch (error) {
+    database.close();
+    throw error;
+  }
   const statements = prepareStatements(database);
-  const connection = createConnection(deps, database, file);
+  const connection = createConnection(deps, database, file, schema.ensureCurrent);
+  const tableDeps = { ...deps, connection, statements, isIntact: schema.isIntact };
   const tables = new Map<string, ReturnType<typeof openTable>>();
 
   const stopMaintenance = repeat(clock, async () => {
+    // Maintenance writes, which would upgrade the schema.
+    if (schema.isOld()) return;
     await connection.resumeScrub();
     if (connection.outage() !== undefined) await connection.probe();
     for (const table of tables.values()) await table.deleteExpired().catch(ignoreStoreError);
@@ -61,7 +71,7 @@ export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConne
   return {
     isDurable: true,
     table(spec) {
-      const table = tables.get(spec.name) ?? openTable(spec, { ...deps, connection, statements });
+      const table = tables.get(spec.name) ?? openTable(spec, tableDeps);
       tables.set(spec.name, table);
       return table;
     },
@@ -114,7 +124,7 @@ function prepareStatements(database: SqliteDatabase) {
   };
 }
 
-interface TableDeps extends SqliteStoreDeps {
+interface TableDeps extends SqliteStoreDeps, Pick<SchemaAccess, "isIntact"> {
   readonly connection: SqliteConnection;
   readonly statements: ReturnType<typeof prepareStatements>;
 }
@@ -130,7 +140,7 @@ interface UncommittedOperation {
 
 function openTable(
   spec: TableSpec,
-  { clock, maxUsers, connection, statements }: TableDeps,
+  { clock, maxUsers, connection, statements, isIntact }: TableDeps,
 ): Table & { deleteExpired(): Promise<void> } {
   const { name } = spec;
   const maxEntries = maxEntriesOf(spec, maxUsers);

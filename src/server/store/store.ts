@@ -105,6 +105,12 @@ export interface Store {
    */
   outage(): string | undefined;
   /**
+   * Tests whether writes work, in an adapter that cannot tell otherwise. It counts as a write.
+   *
+   * @throws {StoreError} with the cause, which a "failed" write lacks
+   */
+  probe?(): Promise<void>;
+  /**
    * Removes the bytes of deleted and replaced entries from the store's files, where the adapter
    * controls them. This is cheap, but can miss stale copies in unused space.
    *

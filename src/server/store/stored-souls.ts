@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
-import { linesOf } from "../../relay/base/text-file.ts";
+import { findEncodingError, linesOf } from "../../relay/base/text-file.ts";
 import { limits } from "../base/limits.ts";
 import { compareAndSwap, DamagedEntryError, type Store } from "./store.ts";
 import { tables } from "./tables.ts";
@@ -36,8 +36,8 @@ export interface SoulLine {
 }
 
 /**
- * Parses lines of the form `[name] soul [unbound]`, and skips empty lines and `#` comments. Errors
- * start with the line number.
+ * Parses lines of the form `[name] soul [unbound]`, and skips empty lines, `#` comments and
+ * repeated residents. Errors start with the line number.
  */
 export function parseSoulLines(text: string): Result<readonly SoulLine[]> {
   const lines: SoulLine[] = [];
@@ -48,6 +48,8 @@ export function parseSoulLines(text: string): Result<readonly SoulLine[]> {
       .split(/\s+/);
     if (words[0] === "") continue;
     const at = `line ${index + 1}`;
+    const encodingError = findEncodingError(words.join());
+    if (encodingError !== undefined) return err(`${at}: ${encodingError}`);
     const isMarkedUnbound = words.at(-1) === unboundMark;
     const [soulText = "", givenName = "", extra] = words
       .toReversed()
@@ -57,8 +59,9 @@ export function parseSoulLines(text: string): Result<readonly SoulLine[]> {
     if (!soul.ok) return err(`${at}: not a soul (${soul.error})`);
     const resident = identityNamed(soul.value, givenName);
     if (resident === undefined) return err(`${at}: its name is not 1 to 63 of a–z, 0–9 and “-”`);
-    if (lines.some((other) => other.resident.name === resident.name))
-      return err(`${at}: duplicate name "${resident.name}"`);
+    const namesake = lines.find((other) => other.resident.name === resident.name)?.resident;
+    if (namesake?.soulText === resident.soulText) continue;
+    if (namesake !== undefined) return err(`${at}: duplicate name "${resident.name}"`);
     lines.push({ number: index + 1, givenName, isMarkedUnbound, resident });
     const maxResidents = limits.hosting.residents;
     if (lines.length > maxResidents) return err(`${at}: more than ${maxResidents} souls`);

@@ -15,7 +15,14 @@ import { keySchema, parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { dayMs } from "../../relay/base/limits.ts";
 import { limits } from "../base/limits.ts";
-import { currentFormat, formatKey, isUpgradable, readFormat, writeFormat } from "./format.ts";
+import {
+  currentFormat,
+  formatKey,
+  isUpgradable,
+  readFormat,
+  type StoredFormat,
+  writeFormat,
+} from "./format.ts";
 import { appearanceSchema, expire, isEmpty, type NameRow, termsMs } from "./name-row.ts";
 import { compareAndSwap, encodeJson, type Store, type StoredEntry, StoreError } from "./store.ts";
 import { type TableSpec, tables } from "./tables.ts";
@@ -46,8 +53,8 @@ const looksSchema = v.object({
   nickname: v.optional(v.string()),
 });
 
-const stateTables: readonly TableSpec[] = [tables.backup, tables.villageBackups];
-const isSignerList = (key: string): boolean => key.split("/")[1] === "signers";
+export const stateTables: readonly TableSpec[] = [tables.backup, tables.villageBackups];
+export const isSignerList = (key: string): boolean => key.split("/")[1] === "signers";
 
 /** The operations of a batch share a commit, and only one batch is in memory at a time. */
 async function inBatches<Item>(items: readonly Item[], run: (item: Item) => Promise<unknown>) {
@@ -63,6 +70,11 @@ interface OldRecords {
   readonly signed: Record<string, string>;
 }
 
+export interface ConvertedTable {
+  keys(): Iterable<string>;
+  get(key: string): Uint8Array | undefined;
+}
+
 /** Collects entries of format 3 in any order, and writes what replaces them. */
 export function createConverter(nowMs: number) {
   const byName = new Map<string, OldRecords>();
@@ -73,7 +85,18 @@ export function createConverter(nowMs: number) {
     return records;
   };
 
+  const encodeRow = (name: string): Uint8Array | undefined => {
+    const records = byName.get(name);
+    const row = records && toRow(records, nowMs);
+    return row && (row === "damaged" || !isEmpty(row)) ? encodeJson(row) : undefined;
+  };
+
   return {
+    /** The tables that replace the old entries. Some of their keys may have no value. */
+    converted: new Map<TableSpec, ConvertedTable>([
+      [tables.naras, { keys: () => byName.keys(), get: encodeRow }],
+      [tables.guests, guests],
+    ]),
     /** Takes an entry that has not expired. Returns false if the current format has it too. */
     take(spec: TableSpec, { key, value, writtenMs }: StoredEntry): boolean {
       if (stateTables.includes(spec) && isSignerList(key)) {
@@ -97,8 +120,8 @@ export function createConverter(nowMs: number) {
           throw new StoreError(`the table ${spec.name} cannot be written; the storage may be full`);
       };
       await inBatches([...byName.keys()], async (name) => {
-        const row = toRow(recordsOf(name), nowMs);
-        if (row === "damaged" || !isEmpty(row)) await create(tables.naras, name, encodeJson(row));
+        const value = encodeRow(name);
+        if (value) await create(tables.naras, name, value);
       });
       for (const [key, value] of guests) await create(tables.guests, key, value);
     },
@@ -160,8 +183,7 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
   const { store, clock } = deps;
   const format = await readFormat(store);
   if (!format.ok) return format;
-  if (!(format.value === undefined ? await lacksRows(store) : isUpgradable(format.value)))
-    return ok(undefined);
+  if (!(await needsUpgrade(store, format.value))) return ok(undefined);
   const isInUse = format.value !== "upgrading" && (await deps.isServerRunning());
   if (!isInUse)
     deps.notify(`upgrading the data to format ${currentFormat}, which can take minutes`);
@@ -169,10 +191,10 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
   const converter = isInUse ? undefined : await readOldEntries(store, msOf(clock.nowNs()));
   const latest = await readFormat(store);
   if (!latest.ok || latest.value !== format.value) return upgradeFormat(deps);
-  if (converter === undefined)
-    return err(
-      "the data must be upgraded first, but an older version is using it. Stop all servers, or wait 20 seconds if one has crashed",
-    );
+  if (converter === undefined) return err(inUseError);
+  // A start also lists tables, and must not be the first to notice that one is unreadable.
+  for (const spec of Object.values(tables)) await store.table(spec).list("");
+  await store.probe?.();
 
   const previous = format.value === undefined ? undefined : utf8(String(format.value));
   const meta = store.table(tables.meta);
@@ -186,13 +208,19 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
   return err("the data cannot be upgraded; the storage may be full");
 }
 
+export const inUseError =
+  "the data must be upgraded first, but an older version is using it. Stop all servers, or wait 20 seconds if one has crashed";
+
+export const needsUpgrade = async (store: Store, format: StoredFormat | undefined) =>
+  format === undefined ? lacksRows(store) : isUpgradable(format);
+
 /** Recognises data of format 3 that has lost its format version, as it can in a repair. */
 async function lacksRows(store: Store): Promise<boolean> {
   const hasEntries = async (spec: TableSpec) => (await store.table(spec).usage()).entries > 0;
   return (await hasEntries(tables.registrations)) && !(await hasEntries(tables.naras));
 }
 
-async function readOldEntries(store: Store, nowMs: number) {
+export async function readOldEntries(store: Store, nowMs: number) {
   const converter = createConverter(nowMs);
   for (const spec of [...oldTables, tables.registrations])
     for await (const entry of store.table(spec).scan()) converter.take(spec, entry);

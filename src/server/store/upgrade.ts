@@ -1,22 +1,19 @@
-/** Upgrades a database with schema 1. */
+/** Reads and upgrades a database with schema 1, whose checksums cover only the values. */
 
 import { crc32 } from "node:zlib";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { formatKey, validateFormat } from "./format.ts";
+import type { Log } from "../../nara/base/ports.ts";
 import {
   checkStructure,
   checksumOf,
   classifyFailure,
   type EntryRow,
+  isIntact,
   openDatabase,
   readSchemaVersion,
   type SqliteDatabase,
   schemaVersion,
   writeSchemaVersion,
 } from "./sqlite-file.ts";
-import type { SqliteStoreDeps } from "./sqlite-store.ts";
-import { StoreError } from "./store.ts";
-import { tables } from "./tables.ts";
 
 /** @throws an error that `describeFailure` explains */
 export function hasOldSchema(file: string): boolean {
@@ -28,26 +25,49 @@ export function hasOldSchema(file: string): boolean {
   }
 }
 
+/** Hides the schema of an open database from the store. */
+export interface SchemaAccess {
+  isOld(): boolean;
+  isIntact(row: EntryRow): boolean;
+  /**
+   * Call it before each write. Until then, the version that wrote the database can still open it.
+   * @throws an error that `describeFailure` explains
+   */
+  ensureCurrent(): void;
+}
+
 /**
- * Upgrades a database from schema 1, whose checksums cover only the values, in one transaction. The
- * folder must be locked, because an older server would keep writing such checksums.
- *
- * Earlier damage stays detectable. Each checksum is extended rather than recomputed, so a wrong one
- * stays wrong, and the other columns are first compared with their copies in the indexes.
+ * With schema 1, the folder must be locked, because an older server would keep writing its checksums.
+ * The columns that these do not cover are first compared with their copies in the indexes.
  *
  * @throws an error that `describeFailure` explains
  */
-export function upgradeSchema({ file, log }: Pick<SqliteStoreDeps, "file" | "log">): void {
+export function openSchema(database: SqliteDatabase, file: string, log: Log): SchemaAccess {
+  let isOld = readSchemaVersion(database, file) < schemaVersion;
+  if (isOld) checkStructure(database);
+  return {
+    isOld: () => isOld,
+    isIntact: (row) => (isOld ? crc32(row.value) === row.checksum : isIntact(row)),
+    ensureCurrent() {
+      if (isOld) upgradeSchema(file, log);
+      isOld = false;
+    },
+  };
+}
+
+/**
+ * Upgrades in one transaction. Each checksum is extended rather than recomputed, so a wrong one stays
+ * wrong, and earlier damage stays detectable.
+ */
+function upgradeSchema(file: string, log: Log): void {
   log({
     level: "warn",
     service: "store",
-    text: `checking and upgrading ${file}. This needs free space of its size, and can take minutes`,
+    text: `upgrading ${file}. This needs free space of its size, and can take minutes`,
   });
   const database = openDatabase(file);
   try {
     database.exec("BEGIN IMMEDIATE");
-    checkStructure(database);
-    assertFormat(database);
     const next = database.prepare<Omit<EntryRow, "value">>(`
       SELECT id, table_name, key, written_ms, checksum FROM entries
       WHERE id > ? AND checksum BETWEEN 0 AND 0xffffffff ORDER BY id LIMIT 1
@@ -65,18 +85,4 @@ export function upgradeSchema({ file, log }: Pick<SqliteStoreDeps, "file" | "log
   } finally {
     database.close();
   }
-}
-
-/**
- * Data in another format keeps its schema, so that the version that wrote it can still use it. A
- * damaged format entry is reported after the upgrade, like any other.
- */
-function assertFormat(database: SqliteDatabase): void {
-  const row = database
-    .prepare<EntryRow>("SELECT * FROM entries WHERE table_name = ? AND key = ?")
-    .get(tables.meta.name, utf8(formatKey));
-  if (row === undefined || crc32(row.value) !== row.checksum) return;
-  const format = Number(fromUtf8(row.value));
-  const error = Number.isInteger(format) ? validateFormat(format) : undefined;
-  if (error !== undefined) throw new StoreError(error);
 }

@@ -2,9 +2,8 @@
  * Serves each resident's web API, including its stream of server-sent events, on a separate port
  * (docs/reference/protocol/ui-and-api.md §b; docs/reference/server.md, Web API).
  */
-import type { IncomingMessage, Server } from "node:http";
+import type { IncomingMessage } from "node:http";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
-import { err, ok } from "../../nara/base/result.ts";
 import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import { maxListeners, streamPath, type WebApi } from "../../nara/web-api/web-api.ts";
 import { type ClientIps, limitMessages } from "../../relay/admission/client-ips.ts";
@@ -16,7 +15,7 @@ import {
   type HttpExchange,
   holdUntilClosed,
   hostAndPort,
-  listenOn,
+  type ReservedPort,
   rejectRequest,
 } from "../../relay/admission/http-server.ts";
 import type { Boundary } from "../../relay/base/boundary.ts";
@@ -27,8 +26,8 @@ export interface WebApisDeps {
   readonly boundary: Boundary;
   readonly rules: RequestRules;
   readonly host: string;
-  /** The port of the first resident. The others get consecutive ports. 0 selects any free ports. */
-  readonly port: number;
+  /** One port per resident. */
+  readonly ports: readonly ReservedPort[];
   /**
    * One promise per resident, which resolves when the resident has started. Requests wait until
    * then.
@@ -36,42 +35,24 @@ export interface WebApisDeps {
   readonly apis: readonly Promise<WebApi>[];
 }
 
-const highestPort = 65_535;
-
-/**
- * Starts one HTTP server per resident, and returns their URLs in order. If one fails, all are
- * stopped, and the error names the option to change.
- */
-export async function startWebApis(deps: WebApisDeps) {
-  const { clientIps, rules, host, port, apis } = deps;
-  if (port + apis.length - 1 > highestPort)
-    return err(`--api ${port} leaves no ports for ${apis.length} residents: choose a lower one`);
-  const servers: Server[] = [];
-  const urls: string[] = [];
-  const stop = (): void => {
-    for (const server of servers) server.close().closeAllConnections();
-  };
-  for (const [index, api] of apis.entries()) {
-    const server = createHttpServer({
+/** Starts one HTTP server per resident, and returns their URLs in order. */
+export function startWebApis({ clientIps, boundary, rules, host, ports, apis }: WebApisDeps) {
+  const servers = apis.map((api) =>
+    createHttpServer({
       clientIps,
-      boundary: deps.boundary,
+      boundary,
       maxBodyBytes: () => maxBatchBytes,
       validate: ({ headers }) => rules.validate(headers),
       handle: (exchange) => api.then((joined) => handleRequest(joined, exchange)),
-    });
-    servers.push(server);
-    const opened = await listenOn(server, {
-      host,
-      port: port && port + index,
-      optionToChange: "--api",
-    });
-    if (!opened.ok) {
-      stop();
-      return opened;
-    }
-    urls.push(`http://${hostAndPort(host, opened.value)}/`);
-  }
-  return ok({ urls, stop });
+    }),
+  );
+  for (const [index, server] of servers.entries()) ports[index]?.serve(server);
+  return {
+    urls: ports.map(({ port }) => `http://${hostAndPort(host, port)}/`),
+    stop(): void {
+      for (const server of servers) server.close().closeAllConnections();
+    },
+  };
 }
 
 async function handleRequest(api: WebApi, exchange: HttpExchange): Promise<void> {

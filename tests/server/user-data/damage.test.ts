@@ -68,6 +68,12 @@ function createOldFolder() {
     runExport: () => runInFolder(folder, "export", backup),
     runRepair: () => runInFolder(folder, "repair"),
     entries: () => unwrap(runInFolder(folder, "export", backup)).then(exported),
+    /** Upgrades the schema, as the first write does. */
+    async upgradeSchema(method: "open" | "share" = "open") {
+      const store = await database[method]();
+      await store.probe?.();
+      await store.close();
+    },
     /** Runs `sql` without an upgrade, and moves the log into the database file. */
     checkpoint(sql = "") {
       const connection = openDatabase(file);
@@ -77,16 +83,19 @@ function createOldFolder() {
   };
 }
 
-test.for(["open", "share"] as const)("%s upgrades schema 1 once, with all data", async (method) => {
-  const old = createOldFolder();
-  for (let starts = 0; starts < 2; starts++) await (await old[method]()).close();
-  expect(old.lines).toEqual([expect.stringContaining("upgrading")]);
-  const isConverted = (line: string) =>
-    /"table":"(names|homes|[a-z]+-looks|naras|guests)"|\/signers\//.test(line);
-  const unconverted = (lines: string[]) => lines.filter((line) => !isConverted(line));
-  expect(unconverted(await old.entries())).toEqual(unconverted(oldEntries));
-  expect(await unwrap(old.runRepair())).toContain("The database is intact");
-});
+test.for(["open", "share"] as const)(
+  "a write after %s upgrades schema 1 once, with all data",
+  async (method) => {
+    const old = createOldFolder();
+    for (let starts = 0; starts < 2; starts++) await old.upgradeSchema(method);
+    expect(old.lines).toEqual([expect.stringContaining("upgrading")]);
+    const isConverted = (line: string) =>
+      /"table":"(names|homes|[a-z]+-looks|naras|guests)"|\/signers\//.test(line);
+    const unconverted = (lines: string[]) => lines.filter((line) => !isConverted(line));
+    expect(unconverted(await old.entries())).toEqual(unconverted(oldEntries));
+    expect(await unwrap(old.runRepair())).toContain("The database is intact");
+  },
+);
 
 test("a database in an older format is rejected, and is not upgraded", async () => {
   const old = createOldFolder();
@@ -94,7 +103,7 @@ test("a database in an older format is rejected, and is not upgraded", async () 
     `UPDATE entries SET value = x'32', checksum = ${crc32("2")} WHERE key = CAST('format' AS BLOB)`,
   );
   const before = readFileSync(old.file);
-  expect(await openDataFolder(old)).toEqual(errorWith("older version"));
+  expect(await runInFolder(old.folder, "block", "eve")).toEqual(errorWith("older version"));
   expect(await old.runExport()).toEqual(errorWith("older version"));
   expect(readFileSync(old.file).equals(before)).toBe(true);
 });
@@ -112,7 +121,7 @@ test("wherever a crash cuts the upgrade short, the next start has all data", asy
   // A reader keeps the writes of the upgrade in the log.
   const reader = openDatabase(old.file);
   reader.exec("BEGIN; SELECT * FROM counts");
-  await (await old.open()).close();
+  await old.upgradeSchema();
   const log = readFileSync(pathsIn(old.folder).log);
   reader.exec("COMMIT");
   reader.close();
@@ -137,7 +146,7 @@ test.for<[string, (bytes: Buffer) => Buffer]>([
   const old = createOldFolder();
   old.checkpoint("VACUUM");
   old.damage(change);
-  if (column === "value") await (await old.open()).close();
+  if (column === "value") await old.upgradeSchema();
   else expect(await openDataFolder(old)).toEqual(errorWith("nara-tab repair"));
   expect(await old.runExport()).toEqual(errorWith("nara-tab repair"));
   expect(await old.runRepair()).toEqual(errorWith("Lost from the table recovery: 1\n"));
@@ -148,7 +157,9 @@ test.for(["before", "after"])(
   "if a bit flips %s the upgrade, export and repair preserve everything or fail",
   async (when) => {
     const old = createOldFolder();
-    if (when === "after") await old.entries();
+    // Both commands write, and together they leave the entries as they were.
+    for (const command of when === "after" ? ["block", "unblock"] : [])
+      await unwrap(runInFolder(old.folder, command, "nobody"));
     old.checkpoint();
     const intact = readFileSync(old.file);
     // Most of the file is values and free space, so most flips aim at the rest.
