@@ -104,7 +104,7 @@ export default defineConfig({
     // Use all cores. By default, Vitest leaves one idle.
     maxWorkers: "100%",
     projects: Object.entries(projects).map(([name, files]) => ({
-      test: { name, ...timeouts, ...files },
+      test: { name, setupFiles: "tests/support/seeds/vitest-setup.ts", ...timeouts, ...files },
     })),
   },
 });

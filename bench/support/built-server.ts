@@ -1,8 +1,8 @@
 /** Starts the built server (dist/server) as a child process, on free loopback ports. */
 import { existsSync, readFileSync } from "node:fs";
 import buildIfNeeded from "../../tests/e2e/support/build-if-needed.ts";
-import { freePort } from "../../tests/e2e/support/free-port.ts";
 import { type Program, startProgram } from "../../tests/e2e/support/program.ts";
+import { freePort } from "../../tests/support/free-ports.ts";
 import { temporaryDataDir } from "../../tests/support/temporary-data-dir.ts";
 
 export interface BuiltServer extends Program {

@@ -5,7 +5,7 @@
  *
  * The tests share their state, so each one depends on those before it.
  */
-import { randomBytes } from "node:crypto";
+
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { WebSocket as Socket } from "ws";
 import { createSystemClock } from "../../src/adapters/clock.ts";
@@ -21,6 +21,7 @@ import { createNara as createAnyNara } from "../../src/nara/nara.ts";
 import { residentsOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
 import { fetchPath, newsOf, statusAt } from "../server/support/web-client.ts";
+import { seededBytes } from "../support/seeds/seeded-process.ts";
 import { type NatsCluster, startNatsCluster } from "./nats-server.ts";
 import { type RoundRobin, startRoundRobin } from "./round-robin.ts";
 
@@ -180,7 +181,7 @@ export function describeFailover({
   });
 
   test("a wrapped soul that is uploaded to one server can be downloaded exactly once, from either server", async () => {
-    const [path, body] = [`/rendezvous/${"a".repeat(64)}`, randomBytes(maxWrappedSoulBytes)];
+    const [path, body] = [`/rendezvous/${"a".repeat(64)}`, seededBytes(maxWrappedSoulBytes)];
     expect((await fetch(proxy.url + path, { method: "PUT", body })).status).toBe(201);
     const responses = await Promise.all(relays.map(({ server }) => fetchPath(server, path)));
     expect(responses.map(({ status }) => status).toSorted()).toEqual([200, 204]);

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { startProgram } from "../e2e/support/program.ts";
-import { freeRange } from "../server/support/server.ts";
+import { freeRange } from "../support/free-ports.ts";
 
 export interface NatsServer {
   /** `nats://127.0.0.1:port`. */

@@ -14,7 +14,7 @@ import type { Cancel } from "../../src/nara/base/ports.ts";
 import { ok } from "../../src/nara/base/result.ts";
 import { backoffMs } from "../../src/nara/base/retry.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import { createIdentity } from "../../src/nara/identity/identity.ts";
+import { createIdentity, mintIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { MemoryConnection } from "../../src/server/testing/memory-server.ts";
 import { createHostRuntime } from "../../src/worker/host/host-runtime.ts";
@@ -131,6 +131,7 @@ export function createDevices(network: PostNetwork, name: string) {
       {
         ...profile,
         ...network.createPorts(device),
+        mint: () => mintIdentity(crypto.getRandomValues(new Uint8Array(32))),
         storage,
         store: createSoulStore(storage),
         loadRuntime: async () => createHostRuntime(naraFactory),

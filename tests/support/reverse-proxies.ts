@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePort } from "../e2e/support/free-port.ts";
 import { findProgram } from "../e2e/support/mosquitto.ts";
 import { startProgram } from "../e2e/support/program.ts";
+import { freePort } from "./free-ports.ts";
 
 export interface ReverseProxy extends AsyncDisposable {
   /** `http://127.0.0.1:PORT` */

@@ -1,5 +1,5 @@
-import { randomBytes } from "node:crypto";
 import { afterEach, expect, test, vi } from "vitest";
+import { seededBytes } from "../../../tests/support/seeds/seeded-process.ts";
 import { ok } from "../../nara/base/result.ts";
 import { contentEncodingGzip } from "../../tunnel/content-coding.ts";
 import { withCompression } from "./tunnel-compression.ts";
@@ -35,7 +35,7 @@ test("a body that would cost extra for its expansion is sent plain", async () =>
     sentBytes.push(body.length);
     return ok({ head: { status: 200, fields: [] }, body: new Uint8Array() });
   });
-  const hex = Buffer.from(randomBytes(5000).toString("hex"));
+  const hex = Buffer.from(seededBytes(5000).toString("hex"));
   for (const body of [hex, new Uint8Array(10_000)]) await request(head, body, options);
   expect(sentBytes[0]).toBeLessThan(7000);
   expect(sentBytes[1]).toBe(10_000);

@@ -3,7 +3,8 @@ import { createNetwork } from "../../../tests/support/network.ts";
 import { createNara } from "../../nara/nara.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
-import { startResidents } from "./residents.ts";
+import { limits } from "../base/limits.ts";
+import { mintWebsiteResidents, startResidents } from "./residents.ts";
 import { mintResidents } from "./souls.ts";
 
 test("the log calls a resident what the page calls it, and adds its real name", async () => {
@@ -55,4 +56,15 @@ test("a chau that arrives just before a shutdown is in the residents' final stat
     .then(() => residents.joined()[0]?.neighbour("carol")?.life.online);
   await clock.pass({ seconds: 2 });
   expect(await finalState).toBe("OFFLINE");
+});
+
+test("the residents of a website have different names, even if their words are drawn twice", () => {
+  const random = createSeededRandom(1);
+  const first = random.bytes(32);
+  const repeated = [first, first];
+  const residents = mintWebsiteResidents({
+    ...random,
+    bytes: (length) => repeated.pop() ?? random.bytes(length),
+  });
+  expect(new Set(residents.map(({ name }) => name)).size).toBe(limits.website.residents);
 });

@@ -11,6 +11,7 @@ import {
   noMesh,
   type Plaza,
   type Ports,
+  type Random,
   type Sharing,
 } from "../../nara/base/ports.ts";
 import { errorMessage } from "../../nara/base/result.ts";
@@ -188,9 +189,7 @@ export function startWebsiteResidents(deps: WebsiteResidentsDeps, plaza: Plaza):
     let receivedBytes = 0;
     const residents = startResidents({
       ...deps,
-      identities: Array.from({ length: limits.website.residents }, () =>
-        mintVillageResident(deps.random.bytes(32)),
-      ),
+      identities: mintWebsiteResidents(deps.random),
       bootstrapPeers: [],
       meshOf: () => ({ ...noMesh, isOnWebsite: true }),
       plaza: withListener(plaza, (bytes) => {
@@ -236,12 +235,16 @@ const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza =
     }),
 });
 
-/**
- * Creates a new identity for a resident of a website village.
- * @param fingerprint 32 random bytes
- */
-function mintVillageResident(fingerprint: Uint8Array): Identity {
-  const minted = mintIdentity(fingerprint);
-  const name = villageResidentName(minted.name);
-  return { ...createIdentity(bindSoul(minted.soul.seed, name), name), isNewborn: true };
+/** Creates the residents of a website village. Their names have no number, but are still unique. */
+export function mintWebsiteResidents(random: Random): readonly Identity[] {
+  const byName = new Map<string, Identity>();
+  while (byName.size < limits.website.residents) {
+    const minted = mintIdentity(random.bytes(32));
+    const name = villageResidentName(minted.name);
+    byName.set(name, {
+      ...createIdentity(bindSoul(minted.soul.seed, name), name),
+      isNewborn: true,
+    });
+  }
+  return [...byName.values()];
 }

@@ -85,7 +85,7 @@ const backupSourceSchema = v.object({
   name: shortText,
 });
 
-export type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "store">;
+export type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "mint" | "store">;
 
 export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   const { random, store } = deps;

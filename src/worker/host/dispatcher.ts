@@ -2,7 +2,6 @@
 import { wrapSoul } from "../../app/base/ciphers.ts";
 import type { Failure } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { mintSuitableIdentity } from "../../nara/identity/identity.ts";
 import {
   type CommandError,
   checkedCommands,
@@ -11,7 +10,6 @@ import {
   type ServiceApi,
   shortText,
 } from "../../nara/runtime/service-api.ts";
-import { noticesClout } from "../../nara/trust/personality-filter.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import type { NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
@@ -73,12 +71,12 @@ export const queuedCommandsOf =
 /** Creates the commands of every host. A guest's host has no others. */
 export function createCommonCommands(
   runner: NaraRunner,
-  { random }: Pick<NaraRunnerDeps, "random">,
+  { random, mint }: Pick<NaraRunnerDeps, "random" | "mint">,
 ) {
   const queued = queuedCommandsOf(runner);
   return {
     /** Replaces the stored soul with a newly minted one. */
-    startAnew: queued([], () => runner.changeIdentity(mintSuitableIdentity(random, noticesClout))),
+    startAnew: queued([], () => runner.changeIdentity(mint())),
     /**
      * Encrypts the soul for transfer to another device. `key` is the link code that the user enters
      * there.

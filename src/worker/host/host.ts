@@ -23,7 +23,9 @@ import { mergeDeltas, type NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
+import { type Identity, mintIdentity, mintSuitableIdentity } from "../../nara/identity/identity.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
+import { noticesClout } from "../../nara/trust/personality-filter.ts";
 import { buildId } from "../../shared/build-id.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import {
@@ -39,7 +41,7 @@ import type { HostRuntime } from "./host-runtime.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 
-interface HostDeps extends NaraRunnerDeps {
+interface HostDeps extends Omit<NaraRunnerDeps, "mint"> {
   /**
    * The offset between the device clock and the server's clock. Absent if the clock is not
    * corrected.
@@ -102,6 +104,10 @@ const messageSchema = v.union([
   }),
   v.object({ type: v.literal("leaving") }),
   v.object({ type: v.literal("ping") }),
+  v.object({
+    type: v.literal("fingerprint"),
+    bytes: v.pipe(v.instance(Uint8Array), v.length(32)),
+  }),
   v.object({ type: v.literal("trace"), isSubscribed: v.boolean() }),
   // Each command validates its own `input`.
   v.object({ type: v.literal("command"), id: wholeNumber(), name: shortText, input: v.unknown() }),
@@ -137,6 +143,16 @@ export function createHost(deps: HostDeps): Host {
   let cancelFrame: Cancel | undefined;
   let cancelClose: Cancel | undefined;
   let outlivesPages = false;
+  let nextFingerprint: Uint8Array | undefined;
+
+  const mint = (): Identity => {
+    const fingerprint = nextFingerprint;
+    nextFingerprint = undefined;
+    return fingerprint
+      ? mintIdentity(fingerprint)
+      : mintSuitableIdentity(deps.random, noticesClout);
+  };
+  const runnerDeps = { ...deps, mint };
 
   const admittedState = (): HostState => {
     const [state, nara] = [runner.state(), runner.nara()];
@@ -174,7 +190,7 @@ export function createHost(deps: HostDeps): Host {
     for (const page of pages) if (page.updates !== "nothing") sendState(page);
   };
 
-  const runner = createNaraRunner(deps, {
+  const runner = createNaraRunner(runnerDeps, {
     onDelta: (delta, { gate }) => {
       if (pages.size === 0) return;
       pendingDeltas.push(gate.admit(delta));
@@ -200,7 +216,7 @@ export function createHost(deps: HostDeps): Host {
   /** Runs a command. Commands that arrive before the runtime wait for it, and keep their order. */
   const dispatch = async (name: string, args: unknown) => {
     const { createDispatcher, naraFactory } = await deps.loadRuntime();
-    dispatcher ??= createDispatcher(runner, { ...deps, naraFactory });
+    dispatcher ??= createDispatcher(runner, { ...runnerDeps, naraFactory });
     return dispatcher(name, args);
   };
   const copies = createNaraCopies(clock, runner, () =>
@@ -319,6 +335,7 @@ export function createHost(deps: HostDeps): Host {
     if (message.type === "command") void runCommand(page, message.id, message.name, message.input);
     else if (message.type === "leaving") removePage(page);
     else if (message.type === "ping") page.port.post({ type: "pong" });
+    else if (message.type === "fingerprint") nextFingerprint = message.bytes;
     else if (message.type === "trace")
       traceFeed.setSubscribed(page.port, message.isSubscribed && pages.has(page));
     else if ("origin" in message) receiveHello(page, message);

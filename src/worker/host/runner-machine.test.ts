@@ -35,6 +35,7 @@ function setUp({ isRuntimeBlocked = false } = {}) {
     store: createSoulStore(storage),
     cookie: { ...profile.cookie },
     random: createSeededRandom(1),
+    mint: () => mintIdentity(crypto.getRandomValues(new Uint8Array(32))),
     log: ({ text }: { text: string }) => void errors.push(text),
     async loadRuntime() {
       if (isRuntimeBlocked) await unblocked;

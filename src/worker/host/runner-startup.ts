@@ -29,6 +29,8 @@ export interface NaraRunnerDeps {
   readonly workerName: string;
   readonly clock: Clock;
   readonly random: Random;
+  /** Creates the identity of a new nara. */
+  mint(): Identity;
   readonly log: Log;
   readonly storage: HostStorage;
   readonly store: SoulStore;
@@ -66,14 +68,14 @@ export async function recover(
 
 /** Loads the stored identity. If there is none, stores the restored identity or a new one. */
 export async function load(
-  { store, random }: NaraRunnerDeps,
+  { store, mint }: NaraRunnerDeps,
   { restored }: StateOf<"loading">,
 ): Promise<RunnerEvent> {
   if (restored !== undefined) {
     const written = await store.writeIfNone(namedSoulOf(restored));
     if (!written.ok) return { type: "unreadable", error: written.error };
   }
-  const loaded = await loadIdentity(store, random);
+  const loaded = await loadIdentity(store, mint);
   return loaded.ok
     ? { type: "identified", identity: loaded.value }
     : { type: "unreadable", ...loaded.error };

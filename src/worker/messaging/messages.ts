@@ -12,7 +12,7 @@
  * | `command` | `result` with the same `id` |
  * | `trace` | `trace` batches, until the page unsubscribes or leaves. A page subscribes again after each `welcome` |
  * | `ping` | `pong` |
- * | `leaving` | nothing |
+ * | `leaving`, `fingerprint` | nothing |
  *
  * After the snapshot, the host sends at most one `delta` per display frame, with consecutive `seq`
  * numbers. `epoch` is a random id of the host instance. A page that sees a new epoch repeats its
@@ -79,6 +79,11 @@ export type ToHost =
     }
   | { readonly type: "leaving" }
   | { readonly type: "ping" }
+  /**
+   * The 32 bytes from which to mint the next new soul, in place of random ones. Only browser tests
+   * send this, because they cannot seed a worker's randomness.
+   */
+  | { readonly type: "fingerprint"; readonly bytes: Uint8Array }
   | { readonly type: "trace"; readonly isSubscribed: boolean }
   /** `input` is the array of the command's arguments. */
   | {

@@ -8,15 +8,8 @@
 import * as v from "valibot";
 import { formatKey } from "../../adapters/storage-format.ts";
 import type { Failure } from "../../nara/base/failure.ts";
-import type { Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import {
-  type Identity,
-  type IdentityError,
-  identityOf,
-  mintSuitableIdentity,
-} from "../../nara/identity/identity.ts";
-import { noticesClout } from "../../nara/trust/personality-filter.ts";
+import { type Identity, type IdentityError, identityOf } from "../../nara/identity/identity.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 import { type HostStorage, namedSoul, soulKey } from "./storage.ts";
 
@@ -150,11 +143,14 @@ export type LoadedIdentity = Result<
 >;
 
 /** Loads the stored identity. If there is none, mints and stores a new one. */
-export async function loadIdentity(store: SoulStore, random: Random): Promise<LoadedIdentity> {
+export async function loadIdentity(
+  store: SoulStore,
+  mint: () => Identity,
+): Promise<LoadedIdentity> {
   let read = await store.read();
   let minted: Identity | undefined;
   if (read.status === "none") {
-    minted = mintSuitableIdentity(random, noticesClout);
+    minted = mint();
     await store.writeIfNone(namedSoulOf(minted));
     // Read again, because another tab may have won the race to store its soul.
     read = await store.read();

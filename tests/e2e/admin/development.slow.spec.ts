@@ -2,8 +2,8 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import { createDevelopmentServer } from "../support/development-server.ts";
-import { freePort } from "../support/free-port.ts";
 import { expectOwnName, naraNameOn } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { evaluateAll } from "../support/waiting-reads.ts";

@@ -1,7 +1,7 @@
 /** The guards of `npm run dev` (CONTRIBUTING.md). */
 import { expect } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import { createDevelopmentServer } from "../support/development-server.ts";
-import { freePort } from "../support/free-port.ts";
 import { test } from "../support/test.ts";
 
 test("other websites cannot write to the terminal, open the editor or read sources", async ({

@@ -1,6 +1,6 @@
 /** Proxies that rewrite `Origin` to localhost, such as the forwarded port of a cloud editor. */
 import { expect } from "@playwright/test";
-import { freePort } from "../support/free-port.ts";
+import { freePort } from "../../support/free-ports.ts";
 import { startGateway } from "../support/gateway.ts";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { startRelayCommand, startServer } from "../support/server.ts";

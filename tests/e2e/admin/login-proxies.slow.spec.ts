@@ -1,5 +1,6 @@
 /** The app behind real nginx and Caddy with a cookie login. */
 import { type Browser, expect, type Locator, type Page } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import {
   nginxProxyPass,
   nginxUpgrade,
@@ -8,7 +9,6 @@ import {
 } from "../../support/reverse-proxies.ts";
 import { startFirefox } from "../support/engines/firefox.ts";
 import { nameOfNara, read } from "../support/engines/tab-actions.ts";
-import { freePort } from "../support/free-port.ts";
 import { test } from "../support/installable-browser.ts";
 import { type LoginStyle, startLoginService } from "../support/login-service.ts";
 import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";

@@ -1,5 +1,6 @@
 /** A server with two public domains (docs/explanation/user-data.md, "Several domains"). */
 import { expect, type Page } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import {
   addAuthenticator,
   continueAs,
@@ -7,7 +8,6 @@ import {
   shownCode,
   useLink,
 } from "../support/devices.ts";
-import { freePort } from "../support/free-port.ts";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { scanScreen } from "../support/qr-codes.ts";
 import { startServer, type TestServer } from "../support/server.ts";

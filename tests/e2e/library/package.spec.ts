@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { expect } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import { expectEveryFeature } from "../support/documented-features.ts";
-import { freePort } from "../support/free-port.ts";
 import {
   commitInto,
   compileTutorials,

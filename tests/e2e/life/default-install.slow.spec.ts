@@ -2,7 +2,7 @@
  * The first ten minutes of a server with default options, as its residents' web APIs report them.
  */
 import { expect } from "@playwright/test";
-import { firstOfFreePorts } from "../support/free-port.ts";
+import { freeRange } from "../../support/free-ports.ts";
 import { meshIsJoined } from "../support/joined-mesh.ts";
 import { visit } from "../support/nara-page.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
@@ -18,7 +18,7 @@ test("within ten minutes, the residents of a new server agree on online states, 
   tag: "@waiting",
 }, async ({ browser }) => {
   test.setTimeout(13 * minuteMs);
-  const firstApi = await firstOfFreePorts(residentCount);
+  const firstApi = (await freeRange(residentCount)).first;
   const startS = Date.now() / 1000;
   const server = await startServer("--api", String(firstApi));
   const apis = Array.from(

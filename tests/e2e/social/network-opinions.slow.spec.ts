@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
+import { freeRange } from "../../support/free-ports.ts";
 import { axeViolationsOf } from "../support/axe.ts";
-import { firstOfFreePorts } from "../support/free-port.ts";
 import { meshIsJoined } from "../support/joined-mesh.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
@@ -25,7 +25,7 @@ const fetchReports = (firstPort: number) =>
   );
 
 test("Home and the grid show what the residents really think", async ({ page }) => {
-  const apiPort = await firstOfFreePorts(residents);
+  const apiPort = (await freeRange(residents)).first;
   const server = await startServer(
     ...`--residents ${residents} --passive-residents --api ${apiPort}`.split(" "),
   );

@@ -1,8 +1,8 @@
 /** Two people who are never online together, and are not friends, meet through their village. */
 import { type Browser, expect, type Locator, type Page } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { openSetting } from "../support/devices.ts";
-import { freePort } from "../support/free-port.ts";
 import {
   closeLastPage,
   navigateTo,

@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { createServer, type Plugin } from "vite";
-import { freePort } from "./free-port.ts";
+import { freePort } from "../../support/free-ports.ts";
 
 const emptyPath = "/empty";
 

@@ -1,5 +1,6 @@
 /** Starts and stops the child processes that a test needs. */
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
+import { withSeed } from "../../support/seeds/seeded-process.ts";
 
 /** A child process. Disposing of it stops it. */
 export interface Program extends AsyncDisposable {
@@ -25,7 +26,8 @@ export async function startProgram(
   ready: RegExp,
   spawnOptions: Pick<SpawnOptions, "cwd" | "env"> = {},
 ): Promise<Program & { readonly readyMatch: RegExpExecArray }> {
-  const child = spawn(command, args, { ...spawnOptions, stdio: ["ignore", "pipe", "pipe"] });
+  const env = withSeed(spawnOptions.env ?? process.env);
+  const child = spawn(command, args, { ...spawnOptions, env, stdio: ["ignore", "pipe", "pipe"] });
   let output = "";
   const readyMatch = await new Promise<RegExpExecArray>((resolve, reject) => {
     const listen = (chunk: Buffer): void => {

@@ -1,4 +1,4 @@
-import { test as base } from "@playwright/test";
+import { seededTest } from "./seeded-test.ts";
 
 /**
  * Playwright's `test`, which also closes the contexts that a test has opened with `browser`. The
@@ -8,7 +8,7 @@ import { test as base } from "@playwright/test";
  * `findSoul`, and one that counts events uses `--passive-residents`. Tag a slow test `@waiting` if
  * it idles for about a minute or more.
  */
-export const test = base.extend<{ closeContexts: undefined }>({
+export const test = seededTest.extend<{ closeContexts: undefined }>({
   closeContexts: [
     async ({ browser }, use) => {
       await use(undefined);

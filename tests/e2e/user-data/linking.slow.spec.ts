@@ -1,8 +1,8 @@
 /** Linking a second device, by link, QR code or typed code (docs/explanation/user-data.md). */
 import { type Browser, chromium, expect, type Locator, type Page } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import { startBroker, type TestBroker } from "../support/broker.ts";
 import { continueAs, openSetting, shownCode, useHereButton, useLink } from "../support/devices.ts";
-import { firstOfFreePorts } from "../support/free-port.ts";
 import { neighbours, visitAfterBirth } from "../support/nara-page.ts";
 import { pixelsOf, showToCamera } from "../support/qr-codes.ts";
 import { startServer, type TestServer } from "../support/server.ts";
@@ -16,7 +16,7 @@ let cameraFile: string;
 
 test.beforeEach(async ({ launchOptions }, testInfo) => {
   broker = await startBroker();
-  const port = String(await firstOfFreePorts(1));
+  const port = String(await freePort());
   residentUrl = `http://127.0.0.1:${port}`;
   server = await startServer("--residents", "1", "--plaza", broker.url, "--api", port);
   cameraFile = testInfo.outputPath("camera.y4m");

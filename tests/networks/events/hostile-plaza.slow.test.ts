@@ -3,7 +3,7 @@
  * counted exactly once, and must not change the nara's state.
  */
 
-import { createPrivateKey, createPublicKey, randomBytes, sign } from "node:crypto";
+import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
@@ -28,6 +28,7 @@ import { documentedSignatureOf, statusTextIn } from "../../support/documented-si
 import { createHostilePlaza, type HostilePlaza } from "../../support/hostile-plaza.ts";
 import { validateSentMessage } from "../../support/message-validation.ts";
 import { byteEdits, editBytes, editJson, jsonEdits } from "../../support/mutations.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { usedBytes } from "../../support/used-bytes.ts";
 
 /** A fixed seed, which makes the runs reproducible. */
@@ -339,7 +340,7 @@ const pkcs8Prefix = Buffer.from("302e020100300506032b657004220420", "hex");
  */
 function createAttacker(name: string): Attacker {
   const privateKey = createPrivateKey({
-    key: Buffer.concat([pkcs8Prefix, randomBytes(32)]),
+    key: Buffer.concat([pkcs8Prefix, seededBytes(32)]),
     format: "der",
     type: "pkcs8",
   });

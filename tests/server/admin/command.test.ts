@@ -12,6 +12,7 @@ import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { tryToListen } from "../../../src/relay/admission/http-server.ts";
 import { onFakeInternet } from "../../support/environment.ts";
+import { freeRange } from "../../support/free-ports.ts";
 import {
   eventually,
   foldersForFile,
@@ -21,7 +22,7 @@ import {
 } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";
 import { joinPlaza, openWebSocket } from "../support/plaza-client.ts";
-import { buildFolder, freeRange, runServer } from "../support/server.ts";
+import { buildFolder, runServer } from "../support/server.ts";
 import { getText, rawSocket, statusAt } from "../support/web-client.ts";
 
 const newFolder = foldersForFile();

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../e2e/support/broker.ts";
-import { freePort } from "../../e2e/support/free-port.ts";
+import { freePort } from "../../support/free-ports.ts";
 import {
   nginxProxyPass,
   nginxUpgrade,

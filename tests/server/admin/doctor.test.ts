@@ -1,8 +1,8 @@
 /** `nara-tab doctor` against servers, without nginx or Caddy. */
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../../src/adapters/clock.ts";
-import { freePort } from "../../e2e/support/free-port.ts";
 import { startGateway } from "../../e2e/support/gateway.ts";
+import { freePort } from "../../support/free-ports.ts";
 import { writeTestCertificate } from "../support/certificate.ts";
 import { doctor, folderOnDisk } from "../support/doctor.ts";
 import { inProcess } from "../support/in-process.ts";

@@ -7,9 +7,10 @@ import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { tryToListen } from "../../../src/relay/admission/http-server.ts";
 import { onFakeInternet } from "../../support/environment.ts";
+import { freeRange } from "../../support/free-ports.ts";
 import { writeTestCertificate } from "../support/certificate.ts";
 import { foldersForFile, serverForTest } from "../support/fixtures.ts";
-import { buildFolder, freeRange, type StartOptions } from "../support/server.ts";
+import { buildFolder, type StartOptions } from "../support/server.ts";
 
 const newFolder = foldersForFile();
 const [, command = ""] = /^HEALTHCHECK .*?CMD (\[.*?\])$/ms.exec(

@@ -20,6 +20,7 @@ import { decodeSyncEvent } from "../../../src/nara/events/sync-event.ts";
 import { mintIdentity } from "../../../src/nara/identity/identity.ts";
 import { findProgram } from "../../e2e/support/mosquitto.ts";
 import { startProgram } from "../../e2e/support/program.ts";
+import { freeRange } from "../../support/free-ports.ts";
 import { browserHost } from "../../support/lively-village.ts";
 import { realCrypto } from "../../support/network.ts";
 import {
@@ -35,7 +36,6 @@ import { chatTopic, joinPlaza } from "../support/plaza-client.ts";
 import { type RunningRelay, startRelay } from "../support/relay.ts";
 import {
   buildFolder,
-  freeRange,
   publicMesh,
   type StartedServer,
   type StartOptions,

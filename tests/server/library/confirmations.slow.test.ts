@@ -3,7 +3,7 @@ import pLimit from "p-limit";
 import { expect, onTestFinished, test } from "vitest";
 import { createNara, service, storedEvent, struct, text } from "../../../src/library/node.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
-import { freePort } from "../../e2e/support/free-port.ts";
+import { freePort } from "../../support/free-ports.ts";
 import { foldersForFile, serverForTest } from "../support/fixtures.ts";
 
 const fields = struct({ page: text, name: text, message: text });

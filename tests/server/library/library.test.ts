@@ -20,7 +20,7 @@ import { type Identity, mintIdentity, withNextName } from "../../../src/nara/ide
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { isAttentive } from "../../../src/nara/trust/personality-filter.ts";
 import { encodeChallenge } from "../../../src/tunnel/handshake.ts";
-import { freePort } from "../../e2e/support/free-port.ts";
+import { freePort } from "../../support/free-ports.ts";
 import { takeName } from "../../support/take-name.ts";
 import { eventually, foldersForFile, serverForFile, serverForTest } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";

@@ -1,9 +1,10 @@
 /** Tests the gzip coding of mesh bodies between a nara and the relay, also under promise 4. */
-import { randomBytes } from "node:crypto";
+
 import { gunzipSync, gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { MeshRequest } from "../../../src/nara/base/ports.ts";
 import { type HeadFields, maxChunkBytes } from "../../../src/tunnel/frames.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { inProcess } from "../support/in-process.ts";
 import {
   httpRequest,
@@ -85,7 +86,7 @@ test("pending requests count against the memory limit with their plain size", as
   let arrived = 0;
   await relay.join("silent", { handler: () => new Promise(() => (arrived += 1)) });
   const { sendFrames } = await relay.openRawTunnel("mallory");
-  const body = gzipSync(Buffer.concat([randomBytes(plainBytes / 8)], plainBytes));
+  const body = gzipSync(Buffer.concat([seededBytes(plainBytes / 8)], plainBytes));
   const head = headTo("silent@private-mesh.invalid", gzipped);
   for (let index = 0; index < count; index++) sendFrames(requestFrame(2 * index + 1, head, body));
   await until(() => arrived === count);
@@ -115,7 +116,7 @@ test("a few compressed bytes cannot make the relay send a peer tens of megabytes
 
 test("responses that arrive at once are compressed in turn, while others are served", async () => {
   const count = 40;
-  const body = randomBytes(512 * 1024).map((byte) => 97 + (byte % 4));
+  const body = seededBytes(512 * 1024).map((byte) => 97 + (byte % 4));
   const server = await relay.openRawTunnel("holder", { from: "127.9.9.9" });
   const client = await relay.openRawTunnel("hoarder", { from: "127.9.9.9" });
   const head = headTo("holder@private-mesh.invalid", [["accept-encoding", "gzip"]]);

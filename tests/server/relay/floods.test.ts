@@ -2,11 +2,12 @@
  * Tests denial-of-service resistance at the HTTP port and the plaza (promise 4 of
  * docs/explanation/threat-model.md): while one client IP floods the server, others are served.
  */
-import { randomBytes } from "node:crypto";
+
 import { readdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { expectBoundedMemory, expectPage } from "../support/bystander.ts";
 import { apiPortsOf, serverForFile } from "../support/fixtures.ts";
 import {
@@ -71,11 +72,11 @@ const floods: [string, keyof typeof ports, number, (index: number) => Chunk][] =
   ["nothing", "tcp", 600, () => ""],
   ["half a request head", "page", 300, () => getText("/").slice(0, -2)],
   ["half an upload", "page", 80, (index) => bytesOf(upload(index), Buffer.alloc(500))],
-  ["garbage", "page", 100, () => randomBytes(20_000)],
-  ["garbage", "tcp", 100, () => bytesOf(overTcp, randomBytes(20_000))],
-  ["garbage", "api", 100, () => randomBytes(20_000)],
-  ["garbage as frames", "page", 100, () => bytesOf(overWebSocket, randomBytes(20_000))],
-  ["garbage in frames", "page", 100, () => bytesOf(overWebSocket, frame(randomBytes(20_000)))],
+  ["garbage", "page", 100, () => seededBytes(20_000)],
+  ["garbage", "tcp", 100, () => bytesOf(overTcp, seededBytes(20_000))],
+  ["garbage", "api", 100, () => seededBytes(20_000)],
+  ["garbage as frames", "page", 100, () => bytesOf(overWebSocket, seededBytes(20_000))],
+  ["garbage in frames", "page", 100, () => bytesOf(overWebSocket, frame(seededBytes(20_000)))],
   ["CONNECT requests", "page", 100, () => "CONNECT 127.0.0.1:22 HTTP/1.1\r\nHost: a\r\n\r\n"],
   ["rejected upgrades", "page", 300, () => upgradeText("/nothing")],
   ["requests for a large file", "page", 300, () => getText(script)],

@@ -2,7 +2,7 @@
  * Tests mesh addresses: how they are assigned, how requests to them are forwarded, and how browsers
  * are protected from the responses.
  */
-import { randomBytes } from "node:crypto";
+
 import { Server } from "node:net";
 import {
   afterAll,
@@ -15,6 +15,7 @@ import {
   vi,
 } from "vitest";
 import type { MeshRequest, MeshResponse } from "../../../src/nara/base/ports.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { inProcess } from "../support/in-process.ts";
 import {
   headersFor,
@@ -158,7 +159,7 @@ describe("requests", () => {
   test.each([0, 1, 70_000, 4_000_000])(
     "an external request with %i bytes and its response are forwarded unchanged",
     async (size) => {
-      const body = randomBytes(size);
+      const body = seededBytes(size);
       responseOverrides = {
         status: 403,
         headers: new Map([
@@ -201,7 +202,7 @@ describe("requests", () => {
   test.each([0, 4_000_000])(
     "a request between tunnels with %i bytes and its response are forwarded unchanged",
     async (size) => {
-      const body = randomBytes(size);
+      const body = seededBytes(size);
       const headers = new Map([["x-nara-name", "zoë"]]);
       responseOverrides = { status: 403, headers };
       const response = await bob.send(alice.address, {

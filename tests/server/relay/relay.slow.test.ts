@@ -1,9 +1,10 @@
 /** Tests the relay's timeouts in real time, and two servers that share one NATS node. */
-import { randomBytes } from "node:crypto";
+
 import { expect, type TestContext, test } from "vitest";
 import { chauTopic } from "../../../src/nara/events/presence.ts";
 import { tunnelVersion } from "../../../src/tunnel/version.ts";
 import { startNatsServer } from "../../nats/nats-server.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { attacker, startWithBystander } from "../support/bystander.ts";
 import { startRawPeer } from "../support/peers.ts";
 import {
@@ -145,7 +146,7 @@ test.concurrent("naras on two servers reach each other over the bus, until one s
   const bob = await there.join("bob", {
     handler: async ({ headers, body }) => ({ status: 403, headers, body }),
   });
-  const body = randomBytes(3_000_000);
+  const body = seededBytes(3_000_000);
   const headers = new Map([["x-nara-name", "zoë"]]);
   const response = await alice.send(bob.address, { method: "POST", target: "/dm", headers, body });
   if (!response.ok) throw new Error(response.error.message);

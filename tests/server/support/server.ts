@@ -1,10 +1,11 @@
 /** Runs the server for a test: the build in a child process, or the sources with `inProcess`. */
 import { spawn } from "node:child_process";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { onFakeInternet } from "../../support/environment.ts";
+import { freePort } from "../../support/free-ports.ts";
+import { withSeed } from "../../support/seeds/seeded-process.ts";
 import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 
 export const buildFolder = fileURLToPath(new URL("../../../dist", import.meta.url));
@@ -83,40 +84,9 @@ export async function runServer(options: readonly string[], overrides: StartOpti
   return { code: await server.ended, stdout: server.stdout(), stderr: server.stderr() };
 }
 
-/**
- * These ports are below the ephemeral range of all common systems, so no program gets them by
- * chance.
- */
-const rangePorts = { first: 10_000, last: 32_767 };
-const maxRangeLength = 41;
-
-/**
- * Reserves up to 41 consecutive ports of 127.0.0.1 until this process exits. A listener on the port
- * just before the range acts as a lock, which keeps other test processes from using the same range.
- */
-export async function freeRange(
-  length = maxRangeLength,
-): Promise<{ readonly first: number; readonly last: number }> {
-  for (
-    let lockPort = rangePorts.first;
-    lockPort + length <= rangePorts.last;
-    lockPort += maxRangeLength + 1
-  ) {
-    const isReserved = await new Promise<boolean>((resolveReserved) =>
-      createServer()
-        .unref()
-        .once("error", () => resolveReserved(false))
-        .listen(lockPort, "127.0.0.1", () => resolveReserved(true)),
-    );
-    if (isReserved) return { first: lockPort + 1, last: lockPort + length };
-  }
-  throw new Error("All ranges of ports are in use.");
-}
-
 /** Returns the options that open the mesh port, on a free port of 127.0.0.1. */
 export async function publicMesh(): Promise<readonly string[]> {
-  const { first } = await freeRange(1);
-  return ["--mesh-host", "127.0.0.1", "--mesh-port", String(first)];
+  return ["--mesh-host", "127.0.0.1", "--mesh-port", String(await freePort())];
 }
 
 function withDefaults(options: readonly string[], { without = [], command }: StartOptions) {
@@ -141,7 +111,7 @@ function runInChildProcess(
   const main = join(build, "server", "main.js");
   const [command = "", ...args] = [...wrapper, process.execPath, ...nodeOptions, main, ...options];
   const child = spawn(command, args, {
-    env: onFakeInternet({ ...loaderVariables, ...env }),
+    env: withSeed(onFakeInternet({ ...loaderVariables, ...env })),
     cwd,
     stdio: ["ignore", "pipe", "pipe"],
   });

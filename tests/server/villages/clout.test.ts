@@ -4,6 +4,7 @@ import { startTestBroker } from "../../../src/adapters/plaza/testing/test-broker
 import { heartbeatPayload } from "../../../src/nara/events/social.ts";
 import { encodeSyncEvent } from "../../../src/nara/events/sync-event.ts";
 import { topicPatterns as topics } from "../../../src/relay/plaza/topics.ts";
+import { freeRange } from "../../support/free-ports.ts";
 import {
   eventually,
   foldersForFile,
@@ -14,7 +15,6 @@ import {
 } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";
 import { joinPlaza } from "../support/plaza-client.ts";
-import { freeRange } from "../support/server.ts";
 import { fetchPath } from "../support/web-client.ts";
 
 const newFolder = foldersForFile();

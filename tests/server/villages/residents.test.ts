@@ -3,6 +3,7 @@ import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bindSoul, formatSoul } from "../../../src/nara/identity/soul.ts";
+import { freeRange } from "../../support/free-ports.ts";
 import {
   apiPortsOf,
   eventually,
@@ -16,7 +17,7 @@ import {
 } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";
 import { joinPlaza } from "../support/plaza-client.ts";
-import { freeRange, type StartedServer } from "../support/server.ts";
+import type { StartedServer } from "../support/server.ts";
 import { fetchPath, statusAt, watch } from "../support/web-client.ts";
 
 const newFolder = foldersForFile();

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { WebSocket } from "ws";
 import { startProgram } from "../program.ts";
+import { nextSoulScript } from "../seeded-pages.ts";
 import { type Engine, laptop, type MotionPreference, requireProgram, type Tab } from "./engine.ts";
 
 export async function startFirefox(motion: MotionPreference = "no-preference"): Promise<Engine> {
@@ -79,6 +80,8 @@ export async function startFirefox(motion: MotionPreference = "no-preference"): 
       const { context } = await send("browsingContext.create", { type: "window" });
       const tab = tabOf(context);
       await tab.setScreen(screen);
+      const functionDeclaration = `() => ${nextSoulScript()}`;
+      await send("script.addPreloadScript", { functionDeclaration, contexts: [context] });
       await send("browsingContext.navigate", { context, url, wait: "complete" });
       return tab;
     },

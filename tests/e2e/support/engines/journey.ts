@@ -1,5 +1,5 @@
 /** The fixtures of a journey: a browser of any engine, a server and a third-party website. */
-import { test as base } from "@playwright/test";
+import { seededTest } from "../seeded-test.ts";
 import { startServer, type TestServer } from "../server.ts";
 import { startWebsite, type Website } from "../website.ts";
 import { startChromium } from "./chromium.ts";
@@ -19,7 +19,7 @@ interface JourneyFixtures {
   website: Website;
 }
 
-export const test = base.extend<JourneyFixtures>({
+export const test = seededTest.extend<JourneyFixtures>({
   engineName: ["Chromium", { option: true }],
   open: async ({ engineName, launchOptions, reducedMotion }, use, testInfo) => {
     const motion = reducedMotion ?? "no-preference";

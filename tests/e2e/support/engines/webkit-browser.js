@@ -6,7 +6,8 @@
  * Usage: gjs --module webkit-browser.js reduce|no-preference
  *
  * The argument is the value of `prefers-reduced-motion`. A page sets the default font size of its
- * window with `webkit.messageHandlers.fontSize.postMessage(pixels)`.
+ * window with `webkit.messageHandlers.fontSize.postMessage(pixels)`, and adds a script to the
+ * window's later documents with `webkit.messageHandlers.preload.postMessage(source)`.
  */
 import Gtk from "gi://Gtk?version=3.0";
 import WebKit from "gi://WebKit2?version=4.1";
@@ -31,6 +32,13 @@ function openWindow() {
   messages.register_script_message_handler("fontSize");
   messages.connect("script-message-received::fontSize", (_, message) => {
     settings.defaultFontSize = message.get_js_value().to_int32();
+  });
+  messages.register_script_message_handler("preload");
+  messages.connect("script-message-received::preload", (_, message) => {
+    const source = message.get_js_value().to_string();
+    const frames = WebKit.UserContentInjectedFrames.ALL_FRAMES;
+    const time = WebKit.UserScriptInjectionTime.START;
+    messages.add_script(new WebKit.UserScript(source, frames, time, null, null));
   });
 
   const window = new Gtk.Window({ child: view });

@@ -2,8 +2,9 @@
 import { spawn } from "node:child_process";
 import { setTimeout as wait } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { freePort } from "../free-port.ts";
+import { freePort } from "../../../support/free-ports.ts";
 import { startProgram } from "../program.ts";
+import { nextSoulScript } from "../seeded-pages.ts";
 import {
   type Engine,
   embedFrame,
@@ -87,6 +88,8 @@ export async function startWebKit(motion: MotionPreference = "no-preference"): P
       )) as { readonly handle: string };
       const tab = tabOf(handle);
       await tab.setScreen(screen);
+      const script = JSON.stringify(nextSoulScript());
+      await tab.evaluate(`void webkit.messageHandlers.preload.postMessage(${script})`);
       await inTab(handle, () => command("POST", "/url", { url }));
       return tab;
     },

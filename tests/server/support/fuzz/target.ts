@@ -8,9 +8,10 @@ import {
 } from "../../../../src/nara/events/sync-event.ts";
 import { signRequest } from "../../../../src/nara/mesh/wire/auth.ts";
 import { testIdentityNamed } from "../../../../src/nara/testing/mesh-nara.ts";
+import { freeRange } from "../../../support/free-ports.ts";
 import { chatTopic, joinPlaza } from "../plaza-client.ts";
 import { httpRequest, keyOf, keyPairOf, type RunningRelay, startRelay, until } from "../relay.ts";
-import { freeRange, publicMesh } from "../server.ts";
+import { publicMesh } from "../server.ts";
 import { statusAt } from "../web-client.ts";
 import type { Input } from "./mutator.ts";
 
