@@ -44,8 +44,11 @@ export interface StaticPageHooks {
 
 export interface StaticFile {
   readonly plain: Uint8Array<ArrayBuffer>;
-  /** Undefined if compression does not reduce the size enough. */
-  readonly gzipped: Uint8Array<ArrayBuffer> | undefined;
+  /**
+   * Compresses on the first call, because most clients take Brotli. Returns undefined if that does
+   * not reduce the size enough.
+   */
+  gzipped(): Uint8Array<ArrayBuffer> | undefined;
   /** Precompressed by the build (scripts/loading-plugins.ts). */
   readonly brotli?: Uint8Array<ArrayBuffer> | undefined;
   readonly etag: string;
@@ -56,6 +59,9 @@ export const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..
 
 /** Matches files with a content hash in their name, which can be cached forever. */
 export const hashedName = /^(lab\/)?assets\/[^/]+-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
+
+/** A file of this size fits in one packet, so compressing it saves nothing. */
+const onePacketBytes = 1024;
 
 /** Loads the files in `folder`. Returns an error if there is no `index.html`. */
 export function loadBuiltPage(folder: string): Result<BuiltPage> {
@@ -103,7 +109,10 @@ const serve = (find: (name: string) => StaticFile | undefined, path?: string) =>
     async getContent(requested, { header }) {
       const [, name = "", extension] = /^(.*?)(\.(?:gz|br|zst))?$/s.exec(requested) ?? [];
       const file = find(name);
-      const bytes = { "": file?.plain, ".gz": file?.gzipped, ".br": file?.brotli }[extension ?? ""];
+      const bytes =
+        extension === ".gz"
+          ? file?.gzipped()
+          : { "": file?.plain, ".br": file?.brotli }[extension ?? ""];
       if (file === undefined || !bytes) return null;
       header("etag", file.etag);
       header("content-length", String(bytes.length));
@@ -111,7 +120,8 @@ const serve = (find: (name: string) => StaticFile | undefined, path?: string) =>
       // A script that a CDN has minified would fail the service worker's integrity check.
       header("cache-control", `${caching}, no-transform`);
       // Set `Vary` only for the plain file, because Hono adds it to compressed responses itself.
-      header("vary", extension === undefined && file.gzipped ? "Accept-Encoding" : undefined);
+      const varies = extension === undefined && (file.brotli ?? file.gzipped()) !== undefined;
+      header("vary", varies ? "Accept-Encoding" : undefined);
       if (name.endsWith(".js")) header(embedderPolicy.name, embedderPolicy.value);
       return streamInChunks(bytes);
     },
@@ -147,25 +157,28 @@ function* readFiles(folder: string, start = ""): Iterable<[string, StaticFile]> 
     if (entry.isDirectory()) yield* readFiles(path, `${name}/`);
     if (!entry.isFile()) continue;
     const file = toStaticFile(readFileSync(path));
-    yield [name, { ...file, brotli: file.gzipped && readBrotliCopy(path, file.plain) }];
+    yield [name, { ...file, brotli: readBrotliCopy(path, file.plain) }];
   }
 }
 
 /** Returns the precompressed `.br` copy of a file, or undefined if it is missing or out of date. */
 function readBrotliCopy(path: string, plain: Uint8Array): StaticFile["brotli"] {
-  if (!existsSync(`${path}.br`)) return undefined;
+  if (plain.length <= onePacketBytes || !existsSync(`${path}.br`)) return undefined;
   const copy = readFileSync(`${path}.br`);
   return brotliDecompressSync(copy).equals(plain) ? copy : undefined;
 }
 
-export function toStaticFile(bytes: Uint8Array<ArrayBuffer>): StaticFile {
-  const gzipped = new Uint8Array(gzipSync(bytes, { level: 9 }));
-  // Skip gzip for small files, which fit in one packet anyway, and for already compressed formats.
-  const isSmaller = bytes.length > 1024 && gzipped.length < 0.9 * bytes.length;
+export function toStaticFile(plain: Uint8Array<ArrayBuffer>): StaticFile {
+  let compressed: Uint8Array<ArrayBuffer> | undefined;
   return {
-    plain: bytes,
-    gzipped: isSmaller ? gzipped : undefined,
-    etag: etagOf(bytes),
+    plain,
+    gzipped() {
+      if (plain.length <= onePacketBytes) return undefined;
+      compressed ??= new Uint8Array(gzipSync(plain, { level: 9 }));
+      // Some formats are already compressed.
+      return compressed.length < 0.9 * plain.length ? compressed : undefined;
+    },
+    etag: etagOf(plain),
   };
 }
 

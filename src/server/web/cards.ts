@@ -87,7 +87,7 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
     loaded ??= loadCardDrawing().catch(reportLoadError);
     const drawPng = await loaded;
     return (
-      drawPng && (async (nara) => ({ plain: await drawPng(cardOf(nara)), gzipped: undefined }))
+      drawPng && (async (nara) => ({ plain: await drawPng(cardOf(nara)), gzipped: () => undefined }))
     );
   };
 
@@ -129,7 +129,8 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
     if (draw === undefined) return redirectToDefaultPicture();
     const picture = await getPicture(draw, format, { name, key: req.query("key") }, env.clientIp);
     if (picture === undefined) return tooManyPictures();
-    const { plain, gzipped } = await picture.file;
+    const file = await picture.file;
+    const [plain, gzipped] = [file.plain, file.gzipped()];
     const encoding = accepts(context, {
       header: "Accept-Encoding",
       supports: ["gzip"],
