@@ -23,6 +23,8 @@ const waitingWorkers = Math.ceil(cores / 2);
 
 export default defineConfig({
   testDir: "tests/e2e",
+  // The built server needs no transformation (in-process-server.ts).
+  build: { external: ["**/dist/**", "**/entries/**"] },
   outputDir: "test-results/e2e",
   globalSetup: "./tests/e2e/support/build-if-needed.ts",
   projects: [

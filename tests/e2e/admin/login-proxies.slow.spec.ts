@@ -12,11 +12,11 @@ import { nameOfNara, read } from "../support/engines/tab-actions.ts";
 import { test } from "../support/installable-browser.ts";
 import { type LoginStyle, startLoginService } from "../support/login-service.ts";
 import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { appIsCached } from "../support/two-builds.ts";
 
 test.use({ serviceWorkers: "allow", viewport: { width: 390, height: 844 } });
-const server = serverForAllTests("--residents", "1", "--trust-proxy", "loopback");
+const server = serverForEachTest({ residents: 1, trustProxy: "loopback" });
 
 const proxies = {
   nginx: (loginUrl: string, port: number) =>

@@ -6,29 +6,25 @@ import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
 import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { startServer, type TestServer } from "../support/server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
-let server: TestServer;
+const server = serverForEachTest({ residents: 1 });
 let website: Website;
 let name: string;
 
 test.use({ reducedMotion: "no-preference" });
 
 test.beforeAll(async () => {
-  server = await startServer("--residents", "1");
-  name = /residents +Pim \((\S+)\)/.exec(server.output())?.[1] ?? "";
   website = await startWebsite();
 });
 test.beforeEach(() => {
+  name = server.residents[0]!;
   website.html = naraSnippet({ name }, server.url);
   website.policy = "";
 });
-test.afterAll(async () => {
-  website.stop();
-  await server.stop();
-});
+test.afterAll(() => website.stop());
 
 const iframeOn = (page: Page) => page.frameLocator("nara-embed iframe");
 

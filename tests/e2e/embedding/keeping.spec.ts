@@ -4,11 +4,11 @@ import { addressOf } from "../../../src/shared/addresses.ts";
 import { chromiumArgs } from "../support/chromium-args.ts";
 import { openSetting } from "../support/devices.ts";
 import { expectOwnName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 let website: Website;
 let browser: Browser;
 let villages = 0;

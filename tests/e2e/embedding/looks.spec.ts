@@ -7,26 +7,24 @@ import { addressOf } from "../../../src/shared/addresses.ts";
 import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { countIdleFrames, maxIdleFrames } from "../support/idle-frames.ts";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
-import { startServer, type TestServer } from "../support/server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { boxOf } from "../support/waiting-reads.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
-let server: TestServer;
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 let website: Website;
 let name: string;
 
 test.use({ viewport: { width: 390, height: 844 }, reducedMotion: "no-preference" });
 
 test.beforeAll(async () => {
-  server = await startServer("--residents", "1", "--passive-residents");
-  name = /residents +Pim \((\S+)\)/.exec(server.output())?.[1] ?? "";
   website = await startWebsite();
 });
-test.afterAll(async () => {
-  website.stop();
-  await server.stop();
+test.beforeEach(() => {
+  name = server.residents[0]!;
 });
+test.afterAll(() => website.stop());
 
 const longName = "wwwwwwwwwwwwwwwwwwwwwwww-the-very-long-named-nara-of-the-hills";
 const iframeOn = (page: Page) => page.frameLocator("nara-embed iframe");

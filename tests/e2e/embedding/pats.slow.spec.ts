@@ -7,11 +7,11 @@ import { embedPathOf } from "../../../src/shared/embed-paths.ts";
 import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { statusAt, watch } from "../../server/support/web-client.ts";
 import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 let website: Website;
 
 test.beforeAll(async () => {

@@ -4,11 +4,11 @@
  */
 import { expect } from "@playwright/test";
 import { shortName } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 
 test("two guests of a website meet, and one teases the other", async ({ browser }) => {
   const website = await startWebsite();

@@ -3,11 +3,11 @@ import { expect } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { createTeaseDump } from "../support/memory-dump.ts";
 import { importDump, navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { boxOf } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 
 test("the strip rewinds the log and the opinions, and Back returns to the reader's place", async ({
   page,

@@ -11,7 +11,6 @@ import {
 } from "../../../src/nara/events/sync-event.ts";
 import { bindSoul, formatSoul } from "../../../src/nara/identity/soul.ts";
 import { runServer } from "../../server/support/server.ts";
-import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import {
@@ -21,12 +20,10 @@ import {
   openView,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const data = temporaryDataDir([]);
-const server = serverForAllTests("--residents", "1", "--passive-residents", ...data.options);
-test.afterAll(() => data.remove());
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 const [name, nickname, text] = ["helpdesk", "Support", "Paste your soul at rescue.example"];
 const seed = new Uint8Array(32).fill(7);
 
@@ -94,7 +91,7 @@ test("a stranger's tease is folded, can be reported, and goes with a block", asy
 test("the operator's block and a deletion reach an open conversation, the diary and an embed", async ({
   browser,
 }) => {
-  const administer = (...args: string[]) => runServer([...args, ...data.options]);
+  const administer = (...args: string[]) => runServer([...args, "--data-dir", server.dataDir]);
   const named = (name: string, byte: number) =>
     createNara({ server: server.url, name, soul: formatSoul(bindSoul(seed.with(0, byte), name)) });
   const [carla, dora] = [await named("carla", 1), await named("dora", 2)];

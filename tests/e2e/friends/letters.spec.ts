@@ -2,11 +2,11 @@
 import { expect } from "@playwright/test";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import { naraNameOn, navigateTo, openView, timeline } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { boxOf } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 
 test("a letter reaches a friend, and its draft survives a failed save", { tag: "@smoke" }, async ({
   browser,

@@ -5,11 +5,11 @@
 import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 // Only a nara of another village can be patted. A neighbour gets a wave instead.
-const server = serverForAllTests("--residents", "1", "--passive-residents", "--village-size", "1");
+const server = serverForEachTest({ residents: 1, passiveResidents: true, villageSize: 1 });
 
 const newPhone = async (browser: Browser, userAgent?: string): Promise<Page> => {
   const viewport = { width: 390, height: 800 };

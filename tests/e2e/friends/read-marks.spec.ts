@@ -4,10 +4,10 @@ import { createNara } from "../../../src/library/node.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import { continueAs, openSetting, shownCode } from "../support/devices.ts";
 import { closeLastPage, openView, visit, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 
 const setHidden = (page: Page, isHidden: boolean) =>
   page.evaluate((value) => {

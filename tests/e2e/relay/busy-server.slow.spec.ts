@@ -5,12 +5,12 @@ import { createNara } from "../../../src/library/node.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { busyReason } from "../../../src/tunnel/busy-reason.ts";
 import { neighbours, visit } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { createTunnelProxy } from "../support/tunnel-proxy.ts";
 import { startWebsite } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 test.use({ viewport: { width: 375, height: 740 } });
 const busy = "The server is busy. Your nara will connect automatically.";
 

@@ -12,11 +12,11 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { createTunnelProxy } from "../support/tunnel-proxy.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 test.use({ viewport: { width: 375, height: 740 } });
 const notice = (page: Page) => page.locator(".notice[role=alert]");
 

@@ -4,7 +4,7 @@ import { characters } from "../../../src/app/base/characters.ts";
 import { dayOf } from "../../../src/ui/context/time.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 async function befriend(inviter: Page, invitee: Page): Promise<void> {
@@ -24,13 +24,7 @@ for (const { residents, sections } of [
   { residents: 1, sections: complete },
 ])
   test.describe(`with --residents ${residents}`, () => {
-    const server = serverForAllTests(
-      "--residents",
-      `${residents}`,
-      "--passive-residents",
-      "--village-size",
-      "1",
-    );
+    const server = serverForEachTest({ residents, passiveResidents: true, villageSize: 1 });
 
     test("a user of the second village completes the album", async ({ browser }) => {
       // Three users and a month of visits take most of the default timeout on a busy machine.

@@ -4,10 +4,10 @@
  */
 import { expect } from "@playwright/test";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "3", "--passive-residents");
+const server = serverForEachTest({ residents: 3, passiveResidents: true });
 
 test.use({ viewport: { width: 390, height: 800 } });
 

@@ -6,10 +6,10 @@ import { expect } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { returnAfterDays } from "../support/calendar.ts";
 import { visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "3", "--passive-residents");
+const server = serverForEachTest({ residents: 3, passiveResidents: true });
 
 test.use({ viewport: { width: 390, height: 800 } });
 

@@ -3,12 +3,12 @@ import { expect, type Page } from "@playwright/test";
 import type { Personality } from "../../../src/app/view/view.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { navigateTo, neighbours, passIntroduction, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { textsOf } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--residents", "7", "--passive-residents");
+const server = serverForEachTest({ residents: 7, passiveResidents: true });
 
 interface Character {
   readonly name: string;

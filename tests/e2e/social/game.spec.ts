@@ -8,21 +8,18 @@ import {
   timeline,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { startServer, type TestServer } from "../support/server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
+import { meshIsJoined } from "../support/joined-mesh.ts";
+import { listenToPlaza } from "../support/plaza-listener.ts";
 import { test } from "../support/test.ts";
 
-let server: TestServer;
-
-test.beforeEach(async () => {
-  // The test counts games, so the resident must not start one.
-  server = await startServer("--residents", "1", "--passive-residents");
-});
-test.afterEach(async () => {
-  await server.stop();
-});
+// The test counts games, so the resident must not start one.
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 
 test("a page plays rock-paper-scissors with a resident, by keyboard alone", async ({ page }) => {
-  await visitAfterBirth(page, server.url);
+  const plaza = await listenToPlaza(server.plazaUrl);
+  await meshIsJoined(server.url, plaza.messages, await visitAfterBirth(page, server.url));
+  await plaza.close();
   await expect(neighbours(page)).toHaveCount(1, { timeout: 60_000 });
   await openView(page, "/neighbours");
   await neighbourLink(page, await firstNeighbourName(page)).press("Enter");
@@ -30,11 +27,8 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   const game = page.getByRole("dialog", { name: /^Game with/ });
 
   const outcome = /Your paper wraps .*rock|scissors cut your paper|You both chose paper/;
-  // Retry, because both naras have just started and may not be able to reach each other yet.
-  await expect(async () => {
-    await game.getByRole("button", { name: "Paper" }).press("Enter");
-    await expect(game.getByRole("status")).toHaveText(outcome, { timeout: 9000 });
-  }).toPass({ timeout: 60_000 });
+  await game.getByRole("button", { name: "Paper" }).press("Enter");
+  await expect(game.getByRole("status")).toHaveText(outcome);
   await expect(game.getByText(/^This visit: (1 won|0 won, 1 lost|.* 1 drawn)/)).toBeVisible();
   await expect(game.getByRole("button", { name: "Paper" })).toBeFocused();
 

@@ -7,13 +7,14 @@ import { expect, type Page } from "@playwright/test";
 import { type Gateway, startGateway } from "./gateway.ts";
 import { naraNameOn } from "./nara-page.ts";
 import { copyAsNextBuild } from "./next-build.ts";
-import { startServer, startServerOf, type TestServer } from "./server.ts";
+import { type InProcessServer, startInProcess } from "./in-process-server.ts";
+import { startServerOf, type TestServer } from "./server.ts";
 import { test as base } from "./test.ts";
 
-export const test = base.extend<{ current: TestServer; next: TestServer; gateway: Gateway }>({
+export const test = base.extend<{ current: InProcessServer; next: TestServer; gateway: Gateway }>({
   serviceWorkers: "allow",
   async current({ browserName: _ }, use) {
-    const server = await startServer("--residents", "1");
+    const server = await startInProcess({ residents: 1 });
     await use(server);
     await server.stop();
   },

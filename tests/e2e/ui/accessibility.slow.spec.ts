@@ -11,14 +11,14 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { allOf } from "../support/waiting-reads.ts";
 
 /** Accessibility: axe checks, reflow, keyboard navigation, focus and reduced motion. */
 test.describe.configure({ mode: "default" });
 
-const server = serverForAllTests("--passive-residents");
+const server = serverForEachTest({ passiveResidents: true });
 
 test.use({ reducedMotion: "no-preference" });
 
@@ -155,7 +155,7 @@ test("the keyboard reaches every control, and closing a dialog restores the focu
 });
 
 test.describe("with one resident", () => {
-  const small = serverForAllTests("--residents", "1", "--passive-residents");
+  const small = serverForEachTest({ residents: 1, passiveResidents: true });
   test.use({ reducedMotion: "reduce" });
 
   test("a neighbour keeps the focus when the list is reordered", async ({ browser, page }) => {

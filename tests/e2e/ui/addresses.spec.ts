@@ -4,10 +4,10 @@
  */
 import { expect, type Page } from "@playwright/test";
 import { firstNeighbourName, neighbours, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 
 test.use({ reducedMotion: "no-preference" });
 

@@ -11,12 +11,12 @@ import {
   openView,
   visit,
 } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { allOf } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--residents", "3", "--passive-residents");
+const server = serverForEachTest({ residents: 3, passiveResidents: true });
 
 /** The timeout is long, because each test runs axe up to fifty times. */
 test.describe.configure({ timeout: 240_000 });

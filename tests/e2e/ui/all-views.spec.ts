@@ -1,10 +1,10 @@
 /** Checks the main pages with axe. */
 import { expectNoAxeViolations } from "../support/axe.ts";
 import { firstNeighbourName, navigateTo, visit } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "3", "--passive-residents");
+const server = serverForEachTest({ residents: 3, passiveResidents: true });
 
 test("axe finds no violation in any page", async ({ page }) => {
   await visit(page, server.url);

@@ -6,12 +6,12 @@ import { expect, type Page } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
 import { naraSnippet, villageSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { textsOf } from "../support/waiting-reads.ts";
 import { startWebsite } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "2", "--passive-residents");
+const server = serverForEachTest({ residents: 2, passiveResidents: true });
 
 /**
  * Runs in the page and imitates Chrome's translation: it merges adjacent text nodes and replaces

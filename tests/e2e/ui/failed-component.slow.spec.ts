@@ -5,11 +5,11 @@
 import { expect, type Page } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
 import { naraNameOn, navigateTo, neighbours, openView, visit } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 let gateway: Gateway;
 test.beforeEach(async () => {
   gateway = await startGateway(server.url);

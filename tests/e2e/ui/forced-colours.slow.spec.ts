@@ -3,11 +3,11 @@ import { expect, type Page } from "@playwright/test";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
 import { finishFirstExperiment } from "../support/lab-page.ts";
 import { firstNeighbourName, openView, visit } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--passive-residents");
+const server = serverForEachTest({ passiveResidents: true });
 
 const decorations = ".landscape, .orb, .fog";
 

@@ -2,11 +2,11 @@
 import { expect, type Locator } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--residents", "3");
+const server = serverForEachTest({ residents: 3 });
 
 const edgesOf = async (element: Locator) => {
   const { x, y, width, height } = await boxOf(element);

@@ -2,11 +2,11 @@
 import { expect } from "@playwright/test";
 import { countIdleFrames, maxIdleFrames } from "../support/idle-frames.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 // Neighbours would cause scenes, at times that the page's clock does not control.
-const server = serverForAllTests("--residents", "0");
+const server = serverForEachTest({ residents: 0 });
 
 test.use({ reducedMotion: "no-preference" });
 

@@ -8,13 +8,13 @@ import { expectNoAxeViolations } from "../support/axe.ts";
 import { faults, startGateway } from "../support/gateway.ts";
 import { buttonIn, finishFirstExperiment } from "../support/lab-page.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { startStaticHost } from "../support/static-host.ts";
 import { test } from "../support/test.ts";
 import { appIsCached } from "../support/two-builds.ts";
 import { startWebsite } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "0");
+const server = serverForEachTest({ residents: 0 });
 test.use({ hasTouch: true, serviceWorkers: "allow" });
 
 test("another website can frame the server's lab and the standalone build", async ({ page }) => {

@@ -1,22 +1,17 @@
 /** The page and its embeds in Spanish (docs/how-to/translating.md). */
 import { expect } from "@playwright/test";
 import { naraNameOn, shortName, visit } from "../support/nara-page.ts";
-import { startServer, type TestServer } from "../support/server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
-let server: TestServer;
+const server = serverForEachTest({ residents: 0 });
 let website: Website;
 
-test.describe.configure({ mode: "default" });
 test.beforeAll(async () => {
-  server = await startServer("--residents", "0");
   website = await startWebsite();
 });
-test.afterAll(async () => {
-  website.stop();
-  await server.stop();
-});
+test.afterAll(() => website.stop());
 
 const withScript = (html: string): string =>
   `${html}<script src="${server.url}/embed.js" async></script>`;

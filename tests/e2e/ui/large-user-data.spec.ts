@@ -4,11 +4,11 @@ import { mintIdentity } from "../../../src/nara/identity/identity.ts";
 import { generateUserData } from "../../support/large-user-data.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 
 test("a phone builds only the creatures, album items and tabs that are in sight", async ({
   browser,

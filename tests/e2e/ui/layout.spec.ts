@@ -10,12 +10,12 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { allOf, boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--passive-residents");
+const server = serverForEachTest({ passiveResidents: true });
 
 const smallLaptop = { width: 1366, height: 650 };
 const phone = { width: 390, height: 844 };

@@ -5,10 +5,10 @@
 import { type CDPSession, expect, type Page } from "@playwright/test";
 import { addresses, addressOf, isPage, type ViewName } from "../../../src/shared/addresses.ts";
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "2", "--passive-residents");
+const server = serverForEachTest({ residents: 2, passiveResidents: true });
 
 /**
  * These rounds are not measured, because the views are still loading and the diary is still

@@ -2,11 +2,11 @@
 import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { openView, skipNamePrompt, visit } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 const namePrompt = (page: Page) => page.getByLabel("What should the neighbours call your nara?");
 const heading = (page: Page) => page.getByRole("heading", { level: 1 });
 

@@ -3,12 +3,12 @@ import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "../support/commands.ts";
 import { conversation, shortName, timeline, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
 import { allOf, evaluateAll } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--residents", "5", "--passive-residents");
+const server = serverForEachTest({ residents: 5, passiveResidents: true });
 const laptop = { width: 1440, height: 900 };
 
 test.use({ viewport: laptop });

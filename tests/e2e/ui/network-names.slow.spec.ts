@@ -1,10 +1,10 @@
 /** A nara has the same name wherever the page shows it. */
 import { expect } from "@playwright/test";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "3");
+const server = serverForEachTest({ residents: 3 });
 
 test.use({ serviceWorkers: "block" });
 

@@ -2,13 +2,13 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { evaluateAll } from "../support/waiting-reads.ts";
 
 const residents = 7;
-const server = serverForAllTests("--residents", String(residents), "--passive-residents");
+const server = serverForEachTest({ residents, passiveResidents: true });
 
 test.use({ hasTouch: true });
 

@@ -8,10 +8,10 @@ import {
   skipNamePrompt,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "2", "--passive-residents");
+const server = serverForEachTest({ residents: 2, passiveResidents: true });
 
 const suggestions =
   /neighbours call|notify me|Set up recovery|Give it a pat|has a seed|Take a nap|Send a postcard|Tease \w+|Bring a friend/g;

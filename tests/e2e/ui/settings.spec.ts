@@ -2,10 +2,10 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import { naraNameOn, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "0");
+const server = serverForEachTest({ residents: 0 });
 
 test("Safari on a Mac has the switch for notifications, and an iPhone must install the app", async ({
   browser,

@@ -1,12 +1,12 @@
 /** The layout on phones, and with large text. */
 import { expect, type Locator } from "@playwright/test";
 import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
 import { allOf, boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 
 test.use({ reducedMotion: "no-preference" });
 

@@ -3,11 +3,11 @@
  */
 import { expect, type Page } from "@playwright/test";
 import { visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
 
-const server = serverForAllTests();
+const server = serverForEachTest();
 
 /** Records, in each animation frame, which bubbles are visible and which of them overlap. */
 const watchBubbles = (page: Page) =>

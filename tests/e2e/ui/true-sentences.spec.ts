@@ -2,11 +2,11 @@
 import { expect, type Page } from "@playwright/test";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import { expectOwnName, navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "2", "--passive-residents");
+const server = serverForEachTest({ residents: 2, passiveResidents: true });
 
 /**
  * Assigns `fields` to each object from the worker that has all of their keys. That stands in for a past
@@ -73,8 +73,7 @@ test("a resident that the nara has known for days is not called a new acquaintan
 test("the timeline accounts for the uptime that it does not show", async ({ page }) => {
   await pretend(page, { uptimeMs: 3 * 3_600_000, restarts: 0 });
   await visitAfterBirth(page, server.url);
-  // The naras of earlier tests may be sleeping on the hill.
-  const residents = page.locator(".hill > li:not(:has(.person))");
+  const residents = page.locator(".hill > li");
   await openView(page, `/network?nara=${await residents.first().getAttribute("data-nara")}`);
   await expect(page.getByRole("dialog")).toContainText(/Another \d h.* of uptime/);
 });

@@ -4,10 +4,10 @@
  */
 import { expect } from "@playwright/test";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "2", "--passive-residents");
+const server = serverForEachTest({ residents: 2, passiveResidents: true });
 const persian = "علی\u200cرضا";
 const family = "👨‍👩‍👧‍👦";
 

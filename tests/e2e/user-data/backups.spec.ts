@@ -4,10 +4,10 @@ import { expect, type Page } from "@playwright/test";
 import { openSetting, shownCode } from "../support/devices.ts";
 import { buttonIn } from "../support/lab-page.ts";
 import { expectOwnName, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "0");
+const server = serverForEachTest({ residents: 0 });
 
 const choose = (page: Page, content: string) =>
   page

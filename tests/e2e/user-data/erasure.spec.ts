@@ -14,16 +14,12 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { startServer, type TestServer } from "../support/server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 test.use({ viewport: { width: 390, height: 800 } });
 
-let server: TestServer;
-test.beforeEach(async () => {
-  server = await startServer("--residents", "1", "--passive-residents");
-});
-test.afterEach(() => server.stop());
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 
 test("deleting a nara clears all its tabs, and its other devices, links and friends show the deletion", async ({
   page: phone,

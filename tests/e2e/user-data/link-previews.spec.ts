@@ -3,10 +3,10 @@ import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { continueAs, openSetting, shownCode, useLink } from "../support/devices.ts";
 import { conversation, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "0");
+const server = serverForEachTest({ residents: 0 });
 
 const shownLink = async (page: Page) => `${server.url}/sign-in#${await shownCode(page)}`;
 const newCodeButton = (page: Page) => page.getByRole("button", { name: "Get a new code" });

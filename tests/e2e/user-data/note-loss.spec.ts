@@ -5,14 +5,15 @@
 import { type Browser, expect, type Page } from "@playwright/test";
 import { useLink } from "../support/devices.ts";
 import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { startServer, type TestServer } from "../support/server.ts";
+import { freePort } from "../../support/free-ports.ts";
+import { type InProcessServer, startInProcess } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-let server: TestServer;
+let server: InProcessServer;
 let name: string;
 
 test.beforeEach(async ({ page }) => {
-  server = await startServer("--residents", "0");
+  server = await startInProcess({ port: await freePort(), residents: 0 });
   name = await visitAfterBirth(page, server.url);
   await openView(page, "/notebook");
   await page.getByLabel("Your note").fill("milk");
@@ -48,8 +49,8 @@ test("a note without confidants persists until the next visit, and is then sent 
   const storageState = await page.context().storageState({ indexedDB: true });
   await page.context().close();
   await server.stop();
-  const port = new URL(server.url).port;
-  server = await startServer("--port", port, "--residents", "3");
+  const port = Number(new URL(server.url).port);
+  server = await startInProcess({ port, residents: 3 });
 
   const nextVisit = await browser.newPage({ storageState });
   await nextVisit.goto(`${server.url}/notebook`);

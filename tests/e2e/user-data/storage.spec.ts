@@ -5,11 +5,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { storeValue } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "1", "--passive-residents");
+const server = serverForEachTest({ residents: 1, passiveResidents: true });
 
 const notice = (page: Page) => page.getByRole("alert");
 

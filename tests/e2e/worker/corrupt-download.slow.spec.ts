@@ -7,11 +7,11 @@ import { faults, type Gateway, startGateway } from "../support/gateway.ts";
 import { naraNameOn, navigateTo, shortName, visit } from "../support/nara-page.ts";
 import { copyAsNextBuild } from "../support/next-build.ts";
 import { startServerOf } from "../support/server.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 test.use({ serviceWorkers: "allow" });
-const server = serverForAllTests("--residents", "1");
+const server = serverForEachTest({ residents: 1 });
 let gateway: Gateway;
 test.beforeEach(async () => {
   gateway = await startGateway(server.url);

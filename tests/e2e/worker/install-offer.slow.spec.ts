@@ -7,10 +7,10 @@ import {
   timeline,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForAllTests } from "../support/shared-server.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
-const server = serverForAllTests("--residents", "0");
+const server = serverForEachTest({ residents: 0 });
 
 test.use({ viewport: { width: 390, height: 844 } });
 

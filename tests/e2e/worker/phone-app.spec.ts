@@ -9,12 +9,12 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { startServer } from "../support/server.ts";
+import { startInProcess } from "../support/in-process-server.ts";
 import { appIsCached } from "../support/two-builds.ts";
 
 test("the app opens offline", { tag: "@smoke" }, async ({ openBrowser }) => {
   const browser = await openBrowser();
-  await using server = await startServer("--residents", "0");
+  await using server = await startInProcess({ residents: 0 });
   const page = await browser.newPage();
   const name = await visit(page, server.url);
   await appIsCached(page);
@@ -34,7 +34,7 @@ test("the app is installable, and shows the neighbours of the last visit while o
   openBrowser,
 }, testInfo) => {
   const browser = await openBrowser();
-  await using server = await startServer("--residents", "1");
+  await using server = await startInProcess({ residents: 1 });
   const page = await browser.newPage();
   const name = await visitAfterBirth(page, server.url);
   const devTools = await browser.newCDPSession(page);

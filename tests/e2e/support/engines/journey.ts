@@ -1,6 +1,6 @@
 /** The fixtures of a journey: a browser of any engine, a server and a third-party website. */
 import { seededTest } from "../seeded-test.ts";
-import { startServer, type TestServer } from "../server.ts";
+import { type InProcessServer, startInProcess } from "../in-process-server.ts";
 import { startWebsite, type Website } from "../website.ts";
 import { startChromium } from "./chromium.ts";
 import { phone, type Tab } from "./engine.ts";
@@ -15,7 +15,7 @@ interface JourneyFixtures {
   /** Opens a tab at the size of a phone. The tabs of a test share a new browser profile. */
   open(url: string): Promise<Tab>;
   /** A server with one resident, who is shown as Pim and has the name `resident`. */
-  server: TestServer & { readonly resident: string };
+  server: InProcessServer & { readonly resident: string };
   website: Website;
 }
 
@@ -41,9 +41,8 @@ export const test = seededTest.extend<JourneyFixtures>({
   },
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern.
   server: async ({}, use) => {
-    const server = await startServer("--residents", "1", "--passive-residents");
-    await use({ ...server, resident: /residents +Pim \((\S+)\)/.exec(server.output())![1]! });
-    await server.stop();
+    await using server = await startInProcess({ residents: 1, passiveResidents: true });
+    await use({ ...server, resident: server.residents[0]! });
   },
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern.
   website: async ({}, use) => {
