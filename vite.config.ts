@@ -21,7 +21,7 @@ import {
   precompress,
   stageOf,
 } from "./scripts/loading-plugins.ts";
-import { slimMqtt } from "./scripts/mqtt/plugin.ts";
+import { slimMqtt } from "./scripts/mqtt/plugin.mjs";
 import { writePrivacyPage } from "./scripts/privacy-plugin.ts";
 import { privacyFile } from "./src/shared/privacy-file.ts";
 
@@ -113,6 +113,7 @@ const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
 export default defineConfig({
   plugins: [
     buildForProduction(),
+    slimMqtt(),
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     serviceWorker,
     inlineFileGuard(),

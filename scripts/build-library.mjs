@@ -6,12 +6,11 @@ import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { dts } from "rolldown-plugin-dts";
 import { build, runnerImport } from "vite";
+import { slimMqtt } from "./mqtt/plugin.mjs";
 
 // Node 20 cannot import TypeScript.
 /** @type {{ module: typeof import("./licences-plugin.ts") }} */
 const { module: licences } = await runnerImport("./scripts/licences-plugin.ts");
-/** @type {{ module: typeof import("./mqtt/plugin.ts") }} */
-const { module: mqtt } = await runnerImport("./scripts/mqtt/plugin.ts");
 
 // Leave npm packages external. All other code is built for the browser target, so that it runs in
 // any runtime.
@@ -33,7 +32,7 @@ await build({
   configFile: false,
   publicDir: false,
   logLevel: "error",
-  plugins: [mqtt.slimMqtt(), licences.writeLicences()],
+  plugins: [slimMqtt(), licences.writeLicences()],
   build: {
     outDir: "dist/library",
     emptyOutDir: false,

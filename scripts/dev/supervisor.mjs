@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { cpSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { build, normalizePath } from "vite";
+import { slimMqtt } from "../mqtt/plugin.mjs";
 
 /** @typedef {import("./server.ts").Listening | { type: "exited", code: number }} StartResult */
 
@@ -114,7 +115,7 @@ function createBundle(options) {
         configFile: false,
         publicDir: false,
         logLevel: "silent",
-        plugins: [recordSources],
+        plugins: [slimMqtt(), recordSources],
         build: { ...options, minify: false, emptyOutDir: false },
       }).catch((/** @type {Error} */ { message }) => console.error(message));
       return sources !== undefined;

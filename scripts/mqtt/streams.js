@@ -1,5 +1,5 @@
 /**
- * Replaces `readable-stream` in the browser's MQTT client (plugin.ts). Implements only what the
+ * Replaces `readable-stream` in the MQTT client (plugin.mjs). Implements only what the
  * pinned version of mqtt.js calls.
  */
 import { Buffer } from "buffer";

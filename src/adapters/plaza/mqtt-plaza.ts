@@ -66,8 +66,8 @@ export interface MqttPlazaOptions {
 }
 
 /**
- * Loads mqtt.js on demand. Keeping the library in a separate chunk makes the nara appear half a
- * second earlier on a slow connection.
+ * Loads mqtt.js on demand, as scripts/mqtt/plugin.mjs bundles it. Keeping the library in a separate
+ * chunk makes the nara appear half a second earlier on a slow connection.
  */
 export const loadMqttJs = async () => (await import("mqtt")).default;
 
