@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { slimMqtt } from "./scripts/mqtt/plugin.mjs";
 import { setTestEnvironment } from "./tests/support/environment.ts";
 
 setTestEnvironment();
@@ -104,6 +105,7 @@ export default defineConfig({
     // Use all cores. By default, Vitest leaves one idle.
     maxWorkers: "100%",
     projects: Object.entries(projects).map(([name, files]) => ({
+      plugins: [slimMqtt()],
       test: { name, setupFiles: "tests/support/seeds/vitest-setup.ts", ...timeouts, ...files },
     })),
   },

@@ -3,7 +3,7 @@ import { WebSocket as NodeWebSocket, WebSocketServer } from "ws";
 import { errorText } from "../../nara/base/failure.ts";
 import { connectionErrors } from "../../shared/connection-errors.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
-import { describeWebSocketClose } from "./mqtt-plaza.ts";
+import { describeWebSocketClose, loadMqttJs } from "./mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./mqtt-web-socket.ts";
 import { plazaAcceptance } from "./plaza-acceptance.ts";
 import { closedPort, startTestBroker } from "./testing/test-broker.ts";
@@ -11,6 +11,10 @@ import { closedPort, startTestBroker } from "./testing/test-broker.ts";
 /** Node 20 has no global WebSocket, so use `ws`, which implements the browser API. */
 const openSocket = (url: string, protocols: string[]): WebSocket =>
   new NodeWebSocket(url, protocols) as unknown as WebSocket;
+
+test("the tests load the client that the builds ship, which has no transports", async () => {
+  expect(Object.keys(await loadMqttJs())).toEqual(["MqttClient"]);
+});
 
 plazaAcceptance("MQTT over a browser's WebSocket", async () => {
   const broker = await startTestBroker();

@@ -2,6 +2,7 @@
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { createServer, type Plugin } from "vite";
+import { slimMqtt } from "../../../scripts/mqtt/plugin.mjs";
 import { freePort } from "../../support/free-ports.ts";
 
 const emptyPath = "/empty";
@@ -30,7 +31,7 @@ export async function serveModules(): Promise<ModuleServer> {
     logLevel: "error",
     server: { host: "127.0.0.1", port, strictPort: true, hmr: false, watch: null },
     optimizeDeps: { noDiscovery: true, include: [] },
-    plugins: [emptyPage],
+    plugins: [slimMqtt(), emptyPage],
   });
   await vite.listen();
   return {
