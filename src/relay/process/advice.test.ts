@@ -12,7 +12,7 @@ test.each([
   ["npm start --", inScript("start", "npm")],
   ["pnpm start", inScript("start", "pnpm")],
   ["npm run dev --", inScript("dev", "npm")],
-  ["npx nara-tab", inScript("npx", "npm")],
+  ["npx --offline nara-tab", inScript("npx", "npm")],
   ["nara-tab", { PATH: resolve(".") }],
   ["node nara-tab", { PATH: resolve("elsewhere") }],
   ["node nara-tab", { ...inScript("start", "npm", "my-site"), PATH: resolve(".") }],

@@ -42,8 +42,9 @@ export function findLauncher(environment: Environment, script: string): string {
     npm_config_user_agent: agent = "npm",
     PATH = "",
   } = environment;
-  // If npx has fetched the package into its cache, the bare name would ask the registry instead.
-  if (event === "npx" && !script.split(sep).includes("_npx")) return "npx nara-tab";
+  // The name must never be fetched from the registry, where anybody could publish it, hence
+  // `--offline`. A package in the cache of npx cannot be found by its name at all.
+  if (event === "npx" && !script.split(sep).includes("_npx")) return "npx --offline nara-tab";
   if (environment.npm_package_name === "nara-tab" && (event === "start" || event === "dev")) {
     const [manager] = agent.split("/");
     const command = `${manager} ${event === "start" ? "start" : "run dev"}`;

@@ -324,7 +324,7 @@ test.describe("the guestbook", () => {
     const owner = await openAt(second, browser);
     await expectEntries(owner, both);
     const spammer = (await owner.getByRole("blockquote").first().textContent())?.split(" ").at(-1);
-    run(`npx nara-tab erase ${spammer} --yes --data-dir guestbook`);
+    run(`npx --offline nara-tab erase ${spammer} --yes --data-dir guestbook`);
     await owner.reload();
     await expectEntries(owner, [/^Hello!Ana/]);
     await owner.close();
