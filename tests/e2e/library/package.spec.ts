@@ -1,48 +1,55 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { expect } from "@playwright/test";
-import { freePort } from "../../support/free-ports.ts";
-import { expectEveryFeature } from "../support/documented-features.ts";
 import {
-  commitInto,
+  expectEveryFeature,
+  expectReadmeProgram,
+  startInstalledServer,
+} from "../support/documented-features.ts";
+import {
+  commandsAfter,
+  commitWithSharedBuild,
   compileTutorials,
+  createProject,
   findTypeErrors,
-  installPackage,
+  installWith,
   packInto,
   runIn,
   version,
 } from "../support/installed-package.ts";
 import { meshIsJoined } from "../support/joined-mesh.ts";
-import { navigateTo, neighbours, visitAfterBirth } from "../support/nara-page.ts";
+import { navigateTo, neighbours } from "../support/nara-page.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
-import { startProgram } from "../support/program.ts";
 import { test } from "../support/test.ts";
 
 test.describe.configure({ mode: "default" });
 
 let folder: string;
+/** The README's command that starts the server. */
+let launcher: string[];
 const run = (command: string, cwd = folder): string => runIn(cwd, command);
 
 test.beforeAll(() => {
-  // npm clones the repository, installs its development dependencies, and builds it.
-  test.setTimeout(480_000);
-  folder = installPackage(commitInto);
+  folder = createProject();
+  const source = commitWithSharedBuild(folder);
+  const commands = commandsAfter("README.md", "from this repository's Git URL");
+  launcher = installWith(
+    commands.map((command) => command.replace("git+https://HOST/PATH.git", source)),
+    folder,
+  );
 });
 
 test.afterAll(() => rmSync(folder, { recursive: true }));
 
-test("with only PORT set, the installed server delivers a postcard, and exits together with npx", async ({
+test("the installed server has every feature, delivers a postcard, and exits together with npx", async ({
   page,
   request,
 }) => {
-  const PORT = String(await freePort());
-  const url = `http://127.0.0.1:${PORT}`;
-  const spawnOptions = { cwd: folder, env: { ...process.env, PORT } };
-  const server = await startProgram("npx", ["--no", "nara-tab"], /Ctrl\+C/, spawnOptions);
-  expect(server.output()).toContain(`Open ${url}/`);
-  const plaza = await listenToPlaza(`ws://127.0.0.1:${PORT}/mqtt`);
+  await using server = await startInstalledServer(launcher, folder);
+  const { url } = server;
+  const plaza = await listenToPlaza(`${url.replace("http", "ws")}/mqtt`);
   try {
-    await meshIsJoined(url, plaza.messages, await visitAfterBirth(page, url));
+    await meshIsJoined(url, plaza.messages, await expectEveryFeature(page, server));
     await page.getByRole("link", { name: "Neighbours", exact: true }).click();
     await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
     await navigateTo(page, "Post");
@@ -54,15 +61,16 @@ test("with only PORT set, the installed server delivers a postcard, and exits to
     const headers = { Host: "app.example", "X-Forwarded-Proto": "https" };
     const behindProxy = await request.get(url, { headers });
     expect(await behindProxy.text()).toContain('content="https://app.example/');
+    await expectReadmeProgram(server);
   } finally {
     await plaza.close();
-    await server.stop();
   }
+  await server.stop();
   await expect(request.get(`${url}/healthz`)).rejects.toThrow();
 });
 
 test("the package has its version, can be required, and has correct exports and types", () => {
-  expect(run("npx --no -- nara-tab --version").trim()).toBe(version);
+  expect(run(`${launcher.join(" ")} --version`).trim()).toBe(version);
   expect(
     run(`node --input-type=commonjs --print "typeof require('nara-tab').createNara"`).trim(),
   ).toBe("function");
@@ -130,14 +138,4 @@ test("the package has the notice, and the licences of what it bundles", () => {
   for (const part of ["library", "page", "page/lab", "server"])
     expect(read(`dist/${part}/licences.txt`)).toContain(read("NOTICE.md"));
   expect(read("dist/library/licences.txt")).toContain(read("../mqtt/LICENSE.md").trim());
-});
-
-test("installed from a Git URL, the command has every feature, and the README's program runs", async ({
-  page,
-}) => {
-  await expectEveryFeature(page, {
-    folder,
-    command: ["npx", "--no", "--", "nara-tab"],
-    hasLibrary: true,
-  });
 });
