@@ -87,7 +87,8 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
     loaded ??= loadCardDrawing().catch(reportLoadError);
     const drawPng = await loaded;
     return (
-      drawPng && (async (nara) => ({ plain: await drawPng(cardOf(nara)), gzipped: () => undefined }))
+      drawPng &&
+      (async (nara) => ({ plain: await drawPng(cardOf(nara)), gzipped: () => undefined }))
     );
   };
 

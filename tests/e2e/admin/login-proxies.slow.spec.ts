@@ -9,10 +9,10 @@ import {
 } from "../../support/reverse-proxies.ts";
 import { startFirefox } from "../support/engines/firefox.ts";
 import { nameOfNara, read } from "../support/engines/tab-actions.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/installable-browser.ts";
 import { type LoginStyle, startLoginService } from "../support/login-service.ts";
 import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { appIsCached } from "../support/two-builds.ts";
 
 test.use({ serviceWorkers: "allow", viewport: { width: 390, height: 844 } });

@@ -5,8 +5,8 @@ import { creatureColours } from "../../../src/shared/creature/drawing.ts";
 import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
-import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 

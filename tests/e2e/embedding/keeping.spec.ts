@@ -3,8 +3,8 @@ import { type Browser, chromium, expect, type Page } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
 import { chromiumArgs } from "../support/chromium-args.ts";
 import { openSetting } from "../support/devices.ts";
-import { expectOwnName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { expectOwnName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 

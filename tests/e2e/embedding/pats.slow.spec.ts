@@ -6,8 +6,8 @@ import { expect } from "@playwright/test";
 import { embedPathOf } from "../../../src/shared/embed-paths.ts";
 import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { statusAt, watch } from "../../server/support/web-client.ts";
-import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 

@@ -3,8 +3,8 @@
  * and meets the website's other guests (docs/how-to/embedding.md).
  */
 import { expect } from "@playwright/test";
-import { shortName } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { shortName } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { startWebsite } from "../support/website.ts";
 

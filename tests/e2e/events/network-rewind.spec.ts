@@ -1,9 +1,9 @@
 /** Rewinding the Network page, and returning to a place in its log. */
 import { expect } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { createTeaseDump } from "../support/memory-dump.ts";
 import { importDump, navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { boxOf } from "../support/waiting-reads.ts";
 

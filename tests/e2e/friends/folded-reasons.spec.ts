@@ -13,6 +13,7 @@ import { bindSoul, formatSoul } from "../../../src/nara/identity/soul.ts";
 import { runServer } from "../../server/support/server.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   importDump,
   navigateTo,
@@ -20,7 +21,6 @@ import {
   openView,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 1, passiveResidents: true });

@@ -1,8 +1,8 @@
 /** Two friends exchange letters and challenges, and the page announces each of them. */
 import { expect } from "@playwright/test";
 import { newPhone, sendCommand } from "../support/commands.ts";
-import { naraNameOn, navigateTo, openView, timeline } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { naraNameOn, navigateTo, openView, timeline } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { boxOf } from "../support/waiting-reads.ts";
 

@@ -4,8 +4,8 @@
  */
 import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
-import { shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 // Only a nara of another village can be patted. A neighbour gets a wave instead.

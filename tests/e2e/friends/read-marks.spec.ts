@@ -3,8 +3,8 @@ import { expect, type Page } from "@playwright/test";
 import { createNara } from "../../../src/library/node.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import { continueAs, openSetting, shownCode } from "../support/devices.ts";
-import { closeLastPage, openView, visit, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { closeLastPage, openView, visit, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 1, passiveResidents: true });

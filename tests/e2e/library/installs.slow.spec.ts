@@ -3,12 +3,12 @@ import { mkdirSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { delimiter, join } from "node:path";
 import { expect } from "@playwright/test";
+import { freePort } from "../../support/free-ports.ts";
 import {
   expectEveryFeature,
   expectReadmeProgram,
   startInstalledServer,
 } from "../support/documented-features.ts";
-import { freePort } from "../support/free-port.ts";
 import {
   commandsAfter,
   commitInto,

@@ -4,6 +4,7 @@ import { nameRefusalReason } from "../../../src/tunnel/handshake.ts";
 import { takeName } from "../../support/take-name.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { openSetting } from "../support/devices.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   expectOwnName,
   naraNameOn,
@@ -12,7 +13,6 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { createTunnelProxy } from "../support/tunnel-proxy.ts";
 

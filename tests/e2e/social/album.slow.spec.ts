@@ -3,8 +3,8 @@ import { expect, type Page } from "@playwright/test";
 import { characters } from "../../../src/app/base/characters.ts";
 import { dayOf } from "../../../src/ui/context/time.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
-import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 async function befriend(inviter: Page, invitee: Page): Promise<void> {

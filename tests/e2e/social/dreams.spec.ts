@@ -5,8 +5,8 @@
 import { expect } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { returnAfterDays } from "../support/calendar.ts";
-import { visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 3, passiveResidents: true });

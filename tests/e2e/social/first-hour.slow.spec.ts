@@ -2,8 +2,8 @@
 import { expect, type Page } from "@playwright/test";
 import type { Personality } from "../../../src/app/view/view.ts";
 import { axeViolationsOf } from "../support/axe.ts";
-import { navigateTo, neighbours, passIntroduction, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, neighbours, passIntroduction, visitAfterBirth } from "../support/nara-page.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { textsOf } from "../support/waiting-reads.ts";

@@ -1,5 +1,7 @@
 import { expect } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
+import { meshIsJoined } from "../support/joined-mesh.ts";
 import {
   firstNeighbourName,
   neighbourLink,
@@ -8,8 +10,6 @@ import {
   timeline,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
-import { meshIsJoined } from "../support/joined-mesh.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
 import { test } from "../support/test.ts";
 

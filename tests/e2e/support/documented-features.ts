@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";
-import { freePort } from "./free-port.ts";
+import { freePort } from "../../support/free-ports.ts";
 import { visitAfterBirth } from "./nara-page.ts";
 import { type Program, startProgram } from "./program.ts";
 

@@ -13,6 +13,8 @@ export interface InProcessServer extends Library.NaraServer {
   /** The WebSocket URL of the plaza. */
   readonly plazaUrl: string;
   readonly dataDir: string;
+  /** Returns the log so far. */
+  output(): string;
 }
 
 /** Starts a server on a free port, with a data folder that is deleted when it stops. */
@@ -21,11 +23,14 @@ export async function startInProcess(options: Library.NaraServerOptions): Promis
   const { startServer }: typeof Library = await import(entry.href);
   const data = temporaryDataDir([]);
   const [, dataDir = ""] = data.options;
-  const server = await startServer({ port: 0, dataDir, log() {}, ...options });
+  const lines: string[] = [];
+  const log = ({ text }: { text: string }) => void lines.push(text);
+  const server = await startServer({ port: 0, dataDir, log, ...options });
   const { origin, host } = new URL(server.url);
   const stop = () => server.stop().then(data.remove);
   const plazaUrl = `ws://${host}/mqtt`;
-  return { ...server, url: origin, plazaUrl, dataDir, stop, [Symbol.asyncDispose]: stop };
+  const output = () => lines.join("\n");
+  return { ...server, url: origin, plazaUrl, dataDir, output, stop, [Symbol.asyncDispose]: stop };
 }
 
 /** Gives each test of a file a new server. Read its properties only inside a test or `beforeEach`. */

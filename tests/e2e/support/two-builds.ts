@@ -5,9 +5,9 @@
 import { rmSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { type Gateway, startGateway } from "./gateway.ts";
+import { type InProcessServer, startInProcess } from "./in-process-server.ts";
 import { naraNameOn } from "./nara-page.ts";
 import { copyAsNextBuild } from "./next-build.ts";
-import { type InProcessServer, startInProcess } from "./in-process-server.ts";
 import { startServerOf, type TestServer } from "./server.ts";
 import { test as base } from "./test.ts";
 

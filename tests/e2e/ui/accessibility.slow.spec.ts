@@ -1,5 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   firstNeighbourName,
   historyIsSettled,
@@ -11,7 +12,6 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { allOf } from "../support/waiting-reads.ts";
 

@@ -3,8 +3,8 @@
  * a dialog.
  */
 import { expect, type Page } from "@playwright/test";
-import { firstNeighbourName, naraNameOn, visit, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { firstNeighbourName, naraNameOn, visit, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 1 });

@@ -3,8 +3,8 @@
  * opens as a dialog.
  */
 import { expect, type Page } from "@playwright/test";
-import { firstNeighbourName, neighbours, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { firstNeighbourName, neighbours, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 1 });

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from "@playwright/test";
 import { addressOf, type ViewName } from "../../../src/shared/addresses.ts";
 import { expectNoAxeViolations } from "../support/axe.ts";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { createMemoryDump } from "../support/memory-dump.ts";
 import {
   firstNeighbourName,
@@ -11,7 +12,6 @@ import {
   openView,
   visit,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { allOf } from "../support/waiting-reads.ts";

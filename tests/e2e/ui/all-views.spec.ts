@@ -1,7 +1,7 @@
 /** Checks the main pages with axe. */
 import { expectNoAxeViolations } from "../support/axe.ts";
-import { firstNeighbourName, navigateTo, visit } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { firstNeighbourName, navigateTo, visit } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 3, passiveResidents: true });

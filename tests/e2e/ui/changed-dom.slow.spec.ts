@@ -5,8 +5,8 @@
 import { expect, type Page } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
 import { naraSnippet, villageSnippet } from "../../../src/ui/navigation/embedding.ts";
-import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { textsOf } from "../support/waiting-reads.ts";
 import { startWebsite } from "../support/website.ts";

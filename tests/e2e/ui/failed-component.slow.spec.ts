@@ -4,8 +4,8 @@
  */
 import { expect, type Page } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
-import { naraNameOn, navigateTo, neighbours, openView, visit } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { naraNameOn, navigateTo, neighbours, openView, visit } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { startWebsite } from "../support/website.ts";
 

@@ -1,9 +1,9 @@
 /** Everything that carries information stays visible in forced-colours mode. */
 import { expect, type Page } from "@playwright/test";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { finishFirstExperiment } from "../support/lab-page.ts";
 import { firstNeighbourName, openView, visit } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 

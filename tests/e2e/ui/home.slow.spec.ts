@@ -1,8 +1,8 @@
 /** The layout of Home, and the creature on it. */
 import { expect, type Locator } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
-import { openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { boxOf, evaluateAll } from "../support/waiting-reads.ts";
 

@@ -1,8 +1,8 @@
 /** An idle page draws few frames, but its creatures move (docs/explanation/interface.md). */
 import { expect } from "@playwright/test";
 import { countIdleFrames, maxIdleFrames } from "../support/idle-frames.ts";
-import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 // Neighbours would cause scenes, at times that the page's clock does not control.

@@ -1,7 +1,7 @@
 /** The page and its embeds in Spanish (docs/how-to/translating.md). */
 import { expect } from "@playwright/test";
-import { naraNameOn, shortName, visit } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { naraNameOn, shortName, visit } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 

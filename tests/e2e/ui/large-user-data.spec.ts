@@ -3,8 +3,8 @@ import { expect } from "@playwright/test";
 import { mintIdentity } from "../../../src/nara/identity/identity.ts";
 import { generateUserData } from "../../support/large-user-data.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
-import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 

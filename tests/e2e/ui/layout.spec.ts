@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "../support/commands.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   navigateTo,
   neighbours,
@@ -10,7 +11,6 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { allOf, boxOf, evaluateAll } from "../support/waiting-reads.ts";

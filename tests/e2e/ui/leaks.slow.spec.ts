@@ -4,8 +4,8 @@
  */
 import { type CDPSession, expect, type Page } from "@playwright/test";
 import { addresses, addressOf, isPage, type ViewName } from "../../../src/shared/addresses.ts";
-import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 2, passiveResidents: true });

@@ -1,8 +1,8 @@
 /** The nickname prompt on the first visit, and how a generated name is displayed. */
 import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
-import { openView, skipNamePrompt, visit } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { openView, skipNamePrompt, visit } from "../support/nara-page.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 

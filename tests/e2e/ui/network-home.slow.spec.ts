@@ -2,8 +2,8 @@
 import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "../support/commands.ts";
-import { conversation, shortName, timeline, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { conversation, shortName, timeline, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
 import { allOf, evaluateAll } from "../support/waiting-reads.ts";

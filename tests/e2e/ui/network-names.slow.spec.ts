@@ -1,7 +1,7 @@
 /** A nara has the same name wherever the page shows it. */
 import { expect } from "@playwright/test";
-import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 3 });

@@ -1,8 +1,8 @@
 /** What a new user can reach and read of the network on a small screen. */
 import { expect, type Locator, type Page } from "@playwright/test";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
-import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { evaluateAll } from "../support/waiting-reads.ts";

@@ -1,6 +1,7 @@
 /** The pages show only what has something to say (docs/explanation/interface.md). */
 import { expect, type Page } from "@playwright/test";
 import { newPhone, sendCommand } from "../support/commands.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   firstNeighbourName,
   navigateTo,
@@ -8,7 +9,6 @@ import {
   skipNamePrompt,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 2, passiveResidents: true });

@@ -1,7 +1,7 @@
 /** Right-to-left layout, forced colours and high contrast. */
 import { expect, type Locator } from "@playwright/test";
-import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { allOf, evaluateAll } from "../support/waiting-reads.ts";
 

@@ -1,8 +1,8 @@
 /** The settings sheet: switches, backup and restore, and sync. */
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
-import { naraNameOn, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { naraNameOn, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 0 });

@@ -1,7 +1,7 @@
 /** The layout on phones, and with large text. */
 import { expect, type Locator } from "@playwright/test";
-import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
 import { allOf, boxOf, evaluateAll } from "../support/waiting-reads.ts";

@@ -2,8 +2,8 @@
  * The placement of speech bubbles during the busy first minute, at different screen and text sizes.
  */
 import { expect, type Page } from "@playwright/test";
-import { visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
 

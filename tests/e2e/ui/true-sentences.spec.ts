@@ -1,8 +1,8 @@
 /** No screen contradicts itself, and a notice about a past action stays true (promise 9). */
 import { expect, type Page } from "@playwright/test";
 import { newPhone, sendCommand } from "../support/commands.ts";
-import { expectOwnName, navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { expectOwnName, navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { findSociableSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 

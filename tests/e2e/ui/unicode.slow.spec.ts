@@ -3,8 +3,8 @@
  * graphemes (src/nara/codec/written-text.ts).
  */
 import { expect } from "@playwright/test";
-import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 2, passiveResidents: true });

@@ -2,9 +2,9 @@
 import { readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { openSetting, shownCode } from "../support/devices.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { buttonIn } from "../support/lab-page.ts";
 import { expectOwnName, openView, visitAfterBirth } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 0 });

@@ -6,6 +6,7 @@ import { readFile } from "node:fs/promises";
 import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "../support/devices.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   expectOwnName,
   neighbourNamed,
@@ -14,7 +15,6 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 test.use({ viewport: { width: 390, height: 800 } });

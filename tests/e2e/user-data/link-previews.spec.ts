@@ -2,8 +2,8 @@
 import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { continueAs, openSetting, shownCode, useLink } from "../support/devices.ts";
-import { conversation, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { conversation, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 0 });

@@ -3,10 +3,10 @@
  * lost (docs/explanation/events.md).
  */
 import { type Browser, expect, type Page } from "@playwright/test";
-import { useLink } from "../support/devices.ts";
-import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { freePort } from "../../support/free-ports.ts";
+import { useLink } from "../support/devices.ts";
 import { type InProcessServer, startInProcess } from "../support/in-process-server.ts";
+import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 let server: InProcessServer;

@@ -4,8 +4,8 @@
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
-import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
+import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { storeValue } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 

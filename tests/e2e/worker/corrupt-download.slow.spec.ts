@@ -4,10 +4,10 @@
  */
 import { expect, type Page } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { naraNameOn, navigateTo, shortName, visit } from "../support/nara-page.ts";
 import { copyAsNextBuild } from "../support/next-build.ts";
 import { startServerOf } from "../support/server.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 test.use({ serviceWorkers: "allow" });

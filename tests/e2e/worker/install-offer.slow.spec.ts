@@ -1,5 +1,6 @@
 /** Home offers installation once. Afterwards, only the Me page does. */
 import { expect, type Page } from "@playwright/test";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   navigateTo,
   openView,
@@ -7,7 +8,6 @@ import {
   timeline,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForEachTest({ residents: 0 });

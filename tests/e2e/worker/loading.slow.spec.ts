@@ -1,10 +1,10 @@
 /** The page shows its nara before the second stages have loaded (docs/explanation/browser.md). */
 import { expect, type Page } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
+import { serverForEachTest } from "../support/in-process-server.ts";
 import { naraNameOn, navigateTo, shortName, visit } from "../support/nara-page.ts";
 import { copyAsNextBuild } from "../support/next-build.ts";
 import { startServerOf } from "../support/server.ts";
-import { serverForEachTest } from "../support/in-process-server.ts";
 import { test } from "../support/test.ts";
 import { boxOf } from "../support/waiting-reads.ts";
 

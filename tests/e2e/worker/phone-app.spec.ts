@@ -1,5 +1,6 @@
 /** The installed app, a PWA (docs/explanation/browser.md). */
 import { expect } from "@playwright/test";
+import { startInProcess } from "../support/in-process-server.ts";
 import { test, visitIsStored } from "../support/installable-browser.ts";
 import {
   firstNeighbourName,
@@ -9,7 +10,6 @@ import {
   visit,
   visitAfterBirth,
 } from "../support/nara-page.ts";
-import { startInProcess } from "../support/in-process-server.ts";
 import { appIsCached } from "../support/two-builds.ts";
 
 test("the app opens offline", { tag: "@smoke" }, async ({ openBrowser }) => {

@@ -46,7 +46,7 @@ export const forgetSouls = (): void => usedPairs.clear();
 export const nextFingerprint = (): Uint8Array => current!.nextSoul();
 
 /** Replaces `randomBytes` in tests. Unlike `getRandomValues`, it has no limit. */
-export const seededBytes = (length: number): Buffer => current!.nextBytes(length);
+export const seededBytes = (length: number): Buffer<ArrayBuffer> => current!.nextBytes(length);
 
 /** Adds what seeds a Node program. A benchmark has no seed, and its programs get none. */
 export function withSeed(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {

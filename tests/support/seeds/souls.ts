@@ -21,7 +21,7 @@ export type SoulGroup = (typeof groups)[number];
 const rememberedPairs = 500;
 
 /** Returns a function that continues an endless sequence of bytes. */
-export function createByteStream(seed: string): (length: number) => Buffer {
+export function createByteStream(seed: string): (length: number) => Buffer<ArrayBuffer> {
   const key = createHash("sha256").update(seed).digest();
   const cipher = createCipheriv("aes-256-ctr", key, Buffer.alloc(16));
   return (length) => cipher.update(Buffer.alloc(length));

@@ -1,6 +1,7 @@
 /** The fixtures of a journey: a browser of any engine, a server and a third-party website. */
-import { seededTest } from "../seeded-test.ts";
+
 import { type InProcessServer, startInProcess } from "../in-process-server.ts";
+import { seededTest } from "../seeded-test.ts";
 import { startWebsite, type Website } from "../website.ts";
 import { startChromium } from "./chromium.ts";
 import { phone, type Tab } from "./engine.ts";
