@@ -25,6 +25,7 @@ import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
 import { serverBusy } from "../tunnel/busy-reason.ts";
 import { firstVillage, signedOffReason } from "../tunnel/handshake.ts";
+import type { ClientSocket } from "./client-socket.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { lastWillTopic, parseCloseReason, withNewClientIds } from "./plaza/mqtt-plaza.ts";
 import { createFailingPlaza, createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
@@ -41,7 +42,7 @@ export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random">
   /** The name of the nara that invited this nara. A new nara asks to join the inviter's village. */
   readonly invitedBy?: string | undefined;
   /** Opens a socket. Defaults to the global `WebSocket`, which Node 20 does not have. */
-  readonly openSocket?: (url: string, protocols: string | string[]) => WebSocket;
+  readonly openSocket?: (url: string, protocols: string | string[]) => ClientSocket;
   /** Delays the tunnel's first connection until `mesh.reconnectNow` is called. */
   readonly manualConnect?: boolean;
 }

@@ -1,5 +1,6 @@
 /** Creates a nara that connects to a server or a broker. Runs on every platform that has WebSockets. */
 
+import type { ClientSocket } from "../adapters/client-socket.ts";
 import { after, createSystemClock, systemTime } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
 import { createInMemoryStore } from "../adapters/database.ts";
@@ -37,7 +38,7 @@ export interface LibraryPlatform {
   /** Whether WebSockets can carry the option `headers`. */
   readonly sendsHeaders: boolean;
   /** Opens a socket. It follows no redirect, so the headers reach no other host. */
-  openSocket(url: string, protocols: string | string[], headers: RequestHeaders): WebSocket;
+  openSocket(url: string, protocols: string | string[], headers: RequestHeaders): ClientSocket;
   /** What the nara tells others about its machine. By default, nothing. */
   readonly host?: HostInfo;
   /** Implements the option `plaza`, without connecting. Fails if it does not support the URL. */

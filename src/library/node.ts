@@ -14,8 +14,7 @@ export * from "./index.ts";
 const platform: LibraryPlatform = {
   sendsHeaders: true,
   // Use `ws` even if Node has a global WebSocket, because the errors of `ws` name their cause.
-  openSocket: (url, protocols, headers) =>
-    new webSockets.WebSocket(url, protocols, { headers }) as unknown as globalThis.WebSocket,
+  openSocket: (url, protocols, headers) => new webSockets.WebSocket(url, protocols, { headers }),
   createPlaza: (url, headers) => createNodePlaza({ url, headers }),
   openDataDir,
 };

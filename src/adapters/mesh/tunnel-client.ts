@@ -76,6 +76,7 @@ import {
   tunnelLimits,
 } from "../../tunnel/tunnel.ts";
 import { isVersionMismatch } from "../../tunnel/version.ts";
+import type { ClientSocket } from "../client-socket.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 import { withCompression } from "./tunnel-compression.ts";
 
@@ -122,7 +123,7 @@ export interface TunnelClientOptions {
    */
   readonly inVillage?: Pick<VillagePreference, "near"> | undefined;
   /** Opens a socket. Defaults to the global `WebSocket`. */
-  readonly openSocket?: (url: string, protocol: string) => WebSocket;
+  readonly openSocket?: (url: string, protocol: string) => ClientSocket;
   /** Delays the first connection until `reconnectNow` is called. */
   readonly manualConnect?: boolean | undefined;
 }
@@ -334,7 +335,7 @@ function openTunnel(
     tunnel?.dispose();
     attempt.onClosed(reason, closeReason);
   };
-  let socket: WebSocket;
+  let socket: ClientSocket;
   try {
     socket = open(new URL(tunnelQuery(new URL(url).host), url).href, tunnelProtocol);
   } catch {
@@ -384,7 +385,7 @@ function openTunnel(
     if (!welcome.ok) return close(welcome.error, "handshake-failed");
     onWelcome(welcome.value);
   };
-  socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
+  socket.addEventListener("message", ({ data }) => {
     if (isClosed) return;
     if (typeof data === "string") onText(data);
     else if (data instanceof ArrayBuffer && tunnel !== undefined) {

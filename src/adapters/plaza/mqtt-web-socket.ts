@@ -7,6 +7,7 @@ import { err } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { parseBusyReason } from "../../tunnel/busy-reason.ts";
+import type { ClientSocket } from "../client-socket.ts";
 import { after } from "../clock.ts";
 import {
   type BrokerConnection,
@@ -31,7 +32,7 @@ export interface WebSocketPlazaOptions {
   /** A `ws://` or `wss://` URL, which may contain credentials. */
   readonly url: string;
   /** Opens a socket. Defaults to the global `WebSocket`. */
-  readonly openSocket?: (url: string, protocols: string[]) => WebSocket;
+  readonly openSocket?: (url: string, protocols: string[]) => ClientSocket;
 }
 
 /**
@@ -51,7 +52,7 @@ export function createWebSocketPlaza(settings: WebSocketPlazaOptions): Plaza {
   });
 }
 
-function wrapSocket(socket: WebSocket, address: string): BrokerConnection {
+function wrapSocket(socket: ClientSocket, address: string): BrokerConnection {
   let isOpened = false;
   let closeEvent: { readonly code: number; readonly reason: string } | undefined;
   let streamError: unknown;
@@ -110,7 +111,7 @@ export function createFailingPlaza(failure: PlazaClosed): Plaza {
  * @param onError called with the error if the stream closes because of invalid input
  */
 export function createWebSocketStream(
-  socket: WebSocket,
+  socket: ClientSocket,
   onError: (error: unknown) => void,
 ): Duplex {
   const split = createPacketSplitter();
@@ -158,7 +159,7 @@ export function createWebSocketStream(
 
   socket.binaryType = "arraybuffer";
   socket.addEventListener("open", send);
-  socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => receive(data));
+  socket.addEventListener("message", ({ data }) => receive(data));
   // Ignore errors: a `close` event with the reason always follows.
   socket.addEventListener("error", () => {});
   socket.addEventListener("close", () => close());
@@ -191,5 +192,6 @@ export function createWebSocketStream(
     end: () => socket.close(),
     destroy: close,
   };
+  // biome-ignore lint/plugin: mqtt.js demands the type of a Node stream, which browsers lack.
   return stream as unknown as Duplex;
 }

@@ -6,7 +6,7 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok } from "../../nara/base/result.ts";
 import { mentionsOf, type SyncEvent, withKnownId } from "../../nara/events/sync-event.ts";
 import { exportableEvents } from "../../nara/ledger/queries.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { dumpLines, restoreDump } from "../../nara/sync/dump.ts";
 
@@ -36,46 +36,60 @@ const eventFileSchema = v.pipe(
 export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGuest: boolean) =>
   builtInService({
     name: "event-files",
-    setup(nara) {
-      const { me, ledger, keyring } = nara;
-      let isStopped = false;
-
-      const exportEvents = async () => {
-        const all = exportableEvents(ledger).map((event) => withKnownId(event, keyring.idOf));
-        const events = isGuest ? eventsAboutItself(me.name, all) : all;
-        const chunks: string[] = [];
-        for (let from = 0; from < events.length; from += eventsPerChunk) {
-          chunks.push([...dumpLines(events.slice(from, from + eventsPerChunk))].join(""));
-          await clock.yieldToEventLoop();
-        }
-        return ok({ dump: new Blob(chunks, { type: fileType }), events: events.length });
-      };
-
-      const ingest = async (events: readonly SyncEvent[]) => {
-        if (isStopped) throw new Error("the nara has stopped");
-        return nara.ingestion.ingest(events, { path: "import", from: me.name });
-      };
-
-      const importEvents = (dump: Blob) =>
-        restoreDump(() => readText(dump), ingest).then(ok, (error: unknown) =>
-          err({ code: "import-stopped", detail: errorMessage(error) }),
-        );
-
-      return {
-        stop() {
-          isStopped = true;
-        },
-        commands: {
-          exportEvents: command({ takes: [], sends: false, onlyReads: true, run: exportEvents }),
-          /**
-           * Also accepts files from the reference implementation's backup tool. If the import fails
-           * midway, the events so far remain in the ledger.
-           */
-          importEvents: command({ takes: [eventFileSchema], sends: false, run: importEvents }),
-        },
-      };
-    },
+    setup: (nara) => createEventFiles(nara, clock, isGuest),
   });
+
+export interface EventFilesDeps {
+  readonly me: { readonly name: string };
+  readonly ledger: Pick<ServiceContext["ledger"], "events" | "mayExport">;
+  readonly keyring: Pick<ServiceContext["keyring"], "idOf">;
+  readonly ingestion: Pick<ServiceContext["ingestion"], "ingest">;
+}
+
+/** Returns the API of the service. */
+export function createEventFiles(
+  nara: EventFilesDeps,
+  clock: Pick<Clock, "yieldToEventLoop">,
+  isGuest: boolean,
+) {
+  const { me, ledger, keyring } = nara;
+  let isStopped = false;
+
+  const exportEvents = async () => {
+    const all = exportableEvents(ledger).map((event) => withKnownId(event, keyring.idOf));
+    const events = isGuest ? eventsAboutItself(me.name, all) : all;
+    const chunks: string[] = [];
+    for (let from = 0; from < events.length; from += eventsPerChunk) {
+      chunks.push([...dumpLines(events.slice(from, from + eventsPerChunk))].join(""));
+      await clock.yieldToEventLoop();
+    }
+    return ok({ dump: new Blob(chunks, { type: fileType }), events: events.length });
+  };
+
+  const ingest = async (events: readonly SyncEvent[]) => {
+    if (isStopped) throw new Error("the nara has stopped");
+    return nara.ingestion.ingest(events, { path: "import", from: me.name });
+  };
+
+  const importEvents = (dump: Blob) =>
+    restoreDump(() => readText(dump), ingest).then(ok, (error: unknown) =>
+      err({ code: "import-stopped", detail: errorMessage(error) }),
+    );
+
+  return {
+    stop() {
+      isStopped = true;
+    },
+    commands: {
+      exportEvents: command({ takes: [], sends: false, onlyReads: true, run: exportEvents }),
+      /**
+       * Also accepts files from the reference implementation's backup tool. If the import fails
+       * midway, the events so far remain in the ledger.
+       */
+      importEvents: command({ takes: [eventFileSchema], sends: false, run: importEvents }),
+    },
+  };
+}
 
 /**
  * Returns the events that a nara on a third-party website may export: its own events that mention

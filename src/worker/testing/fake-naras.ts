@@ -6,7 +6,7 @@
 import * as v from "valibot";
 import { type Hand, hands } from "../../app/base/hands.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
-import { eventFilesService } from "../../app/device/event-files.ts";
+import { createEventFiles, type EventFilesDeps } from "../../app/device/event-files.ts";
 import { createGate } from "../../app/gate/gate.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../app/view/view-parts.ts";
@@ -199,21 +199,24 @@ function createFakeNara(
 
 /** Sets up the real event-files service, with an array in place of the ledger. */
 function setUpEventFiles(me: Identity, memories: SyncEvent[]) {
-  const nara = {
+  const nara: EventFilesDeps = {
     me,
-    ledger: { events: () => memories },
+    ledger: { events: () => memories, mayExport: () => true },
     keyring: { idOf: () => undefined },
     ingestion: {
       async ingest(events: readonly SyncEvent[]) {
         const news = events.filter(({ id }) => memories.every((known) => known.id !== id));
         memories.push(...news);
         const known = events.length - news.length;
-        return { added: news.length, dropped: new Map(known === 0 ? [] : [["duplicate", known]]) };
+        return {
+          added: news.length,
+          dropped: new Map(known === 0 ? [] : [["duplicate", known]]),
+          disputed: [],
+        };
       },
     },
   };
-  const service = eventFilesService({ yieldToEventLoop: async () => {} }, false);
-  return service.setup(nara as never, { ports: nara } as never);
+  return createEventFiles(nara, { yieldToEventLoop: async () => {} }, false);
 }
 
 function firstView({ name, id, bondValid }: Identity, address: string): PageView {
