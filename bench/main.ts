@@ -1,10 +1,11 @@
 /**
  * `npm run bench`: runs groups of benchmarks (bench/README.md).
  *
- * Exit codes: 0 if all groups ran, even if budgets were missed; 1 if a group failed to run; 2 for
- * invalid options.
+ * Exit codes: 0 if all groups passed, even if budgets were missed; 1 if a group failed
+ * (support/checks.ts); 2 for invalid options.
  */
 import { parseArgs } from "node:util";
+import { runChecked } from "./support/checks.ts";
 import type { BenchOptions } from "./support/options.ts";
 
 /** Groups are imported lazily, so that one group does not load the libraries of the others. */
@@ -27,15 +28,10 @@ async function runGroups(): Promise<number> {
     if (names.length > 0 && !names.includes(name)) continue;
     console.log(`\n${name}`);
     const startMs = performance.now();
-    try {
-      await (await load()).run(options);
-      console.log(`  Finished in ${Math.round((performance.now() - startMs) / 1000)} s.`);
-    } catch (error) {
-      console.error(error);
-      failed.push(name);
-    }
+    if (!(await runChecked(async () => (await load()).run(options)))) failed.push(name);
+    console.log(`  Finished in ${Math.round((performance.now() - startMs) / 1000)} s.`);
   }
-  if (failed.length > 0) console.error(`\nFailed to run: ${failed.join(", ")}`);
+  if (failed.length > 0) console.error(`\nFailed: ${failed.join(", ")}`);
   return failed.length === 0 ? 0 : 1;
 }
 

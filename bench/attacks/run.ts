@@ -6,7 +6,9 @@
  * they run serially, so the times are meaningful.
  */
 import { readdirSync, readFileSync } from "node:fs";
-import { startVitest } from "vitest/node";
+import { resolve } from "node:path";
+import { createVitest } from "vitest/node";
+import { checkLog, checkWork } from "../support/checks.ts";
 import type { BenchOptions } from "../support/options.ts";
 import { printMeasurement } from "../support/report.ts";
 
@@ -17,23 +19,30 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
     .filter((name) => name.endsWith(".test.ts"))
     .map((name) => `tests/server/${name}`)
     .filter((file) => readFileSync(file, "utf8").includes("support/bystander.ts"));
-  const vitest = await startVitest("test", files, {
+  const vitest = await createVitest("test", {
     watch: false,
     maxWorkers: 1,
     reporters: ["dot"],
     project: isSmall ? ["server"] : ["server", "slow"],
     ...(isSmall && { testNamePattern: "pings" }),
   });
-  await vitest.close();
+  for (const { config } of vitest.projects)
+    config.setupFiles.push(resolve("bench/attacks/watch-attack.ts"));
+  await vitest.start(files).finally(() => vitest.close());
   const modules = vitest.state.getTestModules();
-  const timed = modules
-    .flatMap((module) => [...module.children.allTests()])
-    .flatMap((test) => {
-      const value = test.meta().slowestPageLoadMs;
-      return value === undefined ? [] : { name: test.name, value };
-    });
+  const tests = modules.flatMap((module) => [...module.children.allTests()]);
+  const timed = tests.flatMap((test) => {
+    const { slowestPageLoadMs: value, attack } = test.meta();
+    checkLog(attack?.log ?? "");
+    return value === undefined ? [] : { name: test.name, value, attack };
+  });
   if (timed.length === 0 || !modules.every((module) => module.ok()))
     throw new Error("the attack tests failed, or recorded no page load times");
+  for (const error of vitest.state.getUnhandledErrors()) console.error(error);
+  for (const { name, attack: { connections = 0, unsent = 0 } = {} } of timed) {
+    const claimed = Math.max(connections, Number(/(\d+) connections/.exec(name)?.[1] ?? 1));
+    checkWork({ what: `connections made in "${name}"`, done: connections - unsent, claimed });
+  }
   console.log("  The slowest page load during each attack:");
   for (const { name, value } of timed)
     printMeasurement({

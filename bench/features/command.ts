@@ -3,11 +3,19 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
+import { checkLog, type Work } from "../support/checks.ts";
 import { waitUntil } from "../support/wait-until.ts";
-import type { WeekOldVillage } from "../support/week-old-village.ts";
-import { createRecoveryCheck, isRestored } from "./inputs.ts";
+import { type WeekOldVillage, waitUntilRestored } from "../support/week-old-village.ts";
+import { createRecoveryCheck } from "./inputs.ts";
 import { addStoredUsers, userName } from "./stored-users.ts";
-import { type Interface, type Row, timeOf, timeOfRequest } from "./table.ts";
+import {
+  type Content,
+  countContent,
+  type Interface,
+  type Row,
+  timeOf,
+  timeOfRequest,
+} from "./table.ts";
 
 interface Session {
   readonly checkout: string;
@@ -15,37 +23,65 @@ interface Session {
   /** A folder for other files. */
   readonly folder: string;
   readonly village: WeekOldVillage;
+  readonly users: number;
   /** The response times of the server since its start, in ms. */
   readonly responsesMs: number[];
   /** Runs from the row that starts it. */
   server?: BuiltServer;
 }
 
-/** Returns the milliseconds for which a Node process runs, and fails if the process does. */
-export const runNode = (args: readonly string[]): Promise<number> =>
-  timeOf(() => promisify(execFile)(process.execPath, args));
+/**
+ * Returns the milliseconds for which a Node process runs, and fails if the process does.
+ *
+ * @param countWork reads from its output how much it has done
+ */
+export const runNode = (
+  args: readonly string[],
+  countWork?: (output: string) => Work,
+): Promise<number> =>
+  timeOf(async () => {
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, args);
+    checkLog(stderr);
+    return stdout + stderr;
+  }, countWork);
 
-const runCommand = ({ checkout }: Session, ...args: string[]): Promise<number> =>
-  runNode([`${checkout}/dist/server/main.js`, ...args]);
+type CountWork = (output: string, session: Session) => Work;
+
+const prints =
+  (...content: Content): CountWork =>
+  (output) =>
+    countContent("a command's output", output, content);
+
+/** @param pattern captures a number that must be at least that of the stored users */
+const coversUsers =
+  (what: string, pattern: RegExp): CountWork =>
+  (output, { users }) => ({ what, done: Number(pattern.exec(output)?.[1] ?? 0), claimed: users });
+
+const runCommand = (
+  session: Session,
+  args: readonly string[],
+  countWork: CountWork,
+): Promise<number> =>
+  runNode([`${session.checkout}/dist/server/main.js`, ...args], (output) =>
+    countWork(output, session),
+  );
 
 const onData =
-  (...args: string[]): Row<Session>["measure"] =>
+  (args: readonly string[], countWork: CountWork): Row<Session>["measure"] =>
   (session) =>
-    runCommand(session, ...args, "--data-dir", session.dataDir);
+    runCommand(session, [...args, "--data-dir", session.dataDir], countWork);
+
+const status = onData(["status"], coversUsers("users counted", /^users +(\d+)/m));
 
 const exportFile = ({ folder }: Session): string => join(folder, "export");
 
-/** Waits for a state of the starting server, and meanwhile times its health checks. */
-function watchUntil(
-  { server, responsesMs }: Session,
-  what: string,
-  isReached: (server: BuiltServer) => boolean,
-): Promise<void> {
+/** Returns the starting server, and a function that times one of its health checks. */
+function watchStart({ server, responsesMs }: Session) {
   if (server === undefined) throw new Error("The server has not been started.");
-  return waitUntil(what, async () => {
-    responsesMs.push(await timeOfRequest(`${server.url}/healthz`));
-    return isReached(server);
-  });
+  const timeHealthCheck = async (): Promise<void> => {
+    responsesMs.push(await timeOfRequest(`${server.url}/healthz`, ["ok"]));
+  };
+  return { server, timeHealthCheck };
 }
 
 export const command: Interface<Session> = {
@@ -57,43 +93,69 @@ export const command: Interface<Session> = {
       dataDir,
       folder: input.newFolder(),
       village,
+      users: input.size.users,
       responsesMs: [],
     };
     await work(session).finally(() => session.server?.stop());
   },
   rows: [
-    { feature: "--help", maxRatio: 2, growth: "none", measure: onData("--help") },
+    {
+      feature: "--help",
+      maxRatio: 2,
+      growth: "none",
+      measure: onData(["--help"], prints("--data-dir")),
+    },
     {
       feature: "the first command after an upgrade",
       maxRatio: 60,
       growth: "linear",
       isOnce: true,
-      measure: onData("status"),
+      measure: status,
     },
-    { feature: "status", maxRatio: 4, growth: "none", measure: onData("status") },
-    { feature: "reports", maxRatio: 4, growth: "none", measure: onData("reports") },
-    { feature: "inspect", maxRatio: 4, growth: "none", measure: onData("inspect", userName(1)) },
+    { feature: "status", maxRatio: 4, growth: "none", measure: status },
+    {
+      feature: "reports",
+      maxRatio: 4,
+      growth: "none",
+      measure: onData(["reports"], prints("no reports")),
+    },
+    {
+      feature: "inspect",
+      maxRatio: 4,
+      growth: "none",
+      measure: onData(["inspect", userName(1)], prints("mailboxes")),
+    },
     {
       feature: "block",
       maxRatio: 6,
       growth: "none",
       isOnce: true,
-      measure: onData("block", userName(2)),
+      measure: onData(["block", userName(2)], prints("Blocked ", 2)),
     },
     {
       feature: "erase",
       maxRatio: 6,
       growth: "none",
       isOnce: true,
-      measure: onData("erase", userName(3), "--yes"),
+      measure: onData(["erase", userName(3), "--yes"], prints(`Erased ${userName(3)}`)),
     },
-    { feature: "sweep", maxRatio: 40, growth: "linear", isOnce: true, measure: onData("sweep") },
+    {
+      feature: "sweep",
+      maxRatio: 40,
+      growth: "linear",
+      isOnce: true,
+      measure: onData(["sweep"], prints("Removed all mentions")),
+    },
     {
       feature: "export",
       maxRatio: 40,
       growth: "linear",
       isOnce: true,
-      measure: (session) => onData("export", exportFile(session))(session),
+      measure: (session) =>
+        onData(
+          ["export", exportFile(session)],
+          coversUsers("entries exported", /Exported (\d+)/),
+        )(session),
     },
     {
       feature: "import",
@@ -101,7 +163,11 @@ export const command: Interface<Session> = {
       growth: "linear",
       isOnce: true,
       measure: (session) =>
-        runCommand(session, "import", exportFile(session), "--data-dir", `${session.folder}/data`),
+        runCommand(
+          session,
+          ["import", exportFile(session), "--data-dir", `${session.folder}/data`],
+          coversUsers("entries imported", /Imported (\d+)/),
+        ),
     },
     {
       feature: "a start, until the address is printed",
@@ -122,8 +188,10 @@ export const command: Interface<Session> = {
       maxRatio: 100,
       growth: "linear",
       isOnce: true,
-      measure: (session) =>
-        timeOf(() => watchUntil(session, "all residents are restored", isRestored)),
+      measure(session) {
+        const { server, timeHealthCheck } = watchStart(session);
+        return timeOf(() => waitUntilRestored(server, session.village, timeHealthCheck));
+      },
     },
     {
       feature: "the slowest response while the residents start",
@@ -131,8 +199,11 @@ export const command: Interface<Session> = {
       growth: "none",
       isOnce: true,
       async measure(session) {
-        const hasRecovered = createRecoveryCheck(session.village);
-        await watchUntil(session, "all residents have recovered", hasRecovered);
+        const { server, timeHealthCheck } = watchStart(session);
+        const hasRecovered = createRecoveryCheck(session.village, session.checkout);
+        await waitUntil("all residents have recovered", () =>
+          timeHealthCheck().then(() => hasRecovered(server)),
+        );
         return Math.max(...session.responsesMs);
       },
     },
@@ -140,14 +211,16 @@ export const command: Interface<Session> = {
       feature: "health",
       maxRatio: 3,
       growth: "none",
-      measure: (session) => runCommand(session, "health", "--port", `${session.server?.port}`),
+      measure: (session) =>
+        runCommand(session, ["health", "--port", `${session.server?.port}`], prints("is healthy")),
     },
     {
       feature: "doctor --quick",
       maxRatio: 40,
       growth: "none",
       isOnce: true,
-      measure: (session) => runCommand(session, "doctor", `${session.server?.url}`, "--quick"),
+      measure: (session) =>
+        runCommand(session, ["doctor", `${session.server?.url}`, "--quick"], prints(/^ok /m)),
     },
   ],
 };

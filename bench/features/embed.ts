@@ -6,7 +6,7 @@ import { loadSnippets, type Snippets } from "../page/embeds.ts";
 import { withChromium } from "../support/chromium.ts";
 import { waitUntil } from "../support/wait-until.ts";
 import { type ServedVillage, withVillage } from "./inputs.ts";
-import { type Interface, type Row, timeOf, timeOfRequest } from "./table.ts";
+import { type Content, type Interface, type Row, timeOf, timeOfRequest } from "./table.ts";
 
 interface Session extends ServedVillage {
   readonly browser: Browser;
@@ -27,13 +27,18 @@ async function show({ browser, website }: Session, snippet: string, selector: st
 }
 
 /** The server caches images, so only the first request counts. */
-const image = (feature: string, part: "badge" | "svg" | "png", maxRatio: number): Row<Session> => ({
+const image = (
+  feature: string,
+  part: "badge" | "svg" | "png",
+  maxRatio: number,
+  content: Content,
+): Row<Session> => ({
   feature,
   maxRatio,
   growth: "none",
   isOnce: true,
   measure: ({ server, regular: { name } }) =>
-    timeOfRequest(server.url + embedPathOf(part, { name })),
+    timeOfRequest(server.url + embedPathOf(part, { name }), content),
 });
 
 export const embed: Interface<Session> = {
@@ -46,9 +51,9 @@ export const embed: Interface<Session> = {
       );
     }),
   rows: [
-    image("a badge", "badge", 1),
-    image("a card as SVG", "svg", 1),
-    image("a card as PNG", "png", 10),
+    image("a badge", "badge", 1, ["has clout"]),
+    image("a card as SVG", "svg", 1, [": asleep"]),
+    image("a card as PNG", "png", 10, ["IEND"]),
     {
       feature: "a nara, until it is live",
       maxRatio: 10,

@@ -3,7 +3,11 @@ import { cpSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { type BuiltServer, startBuiltServer } from "../support/built-server.ts";
 import { waitUntil } from "../support/wait-until.ts";
-import { type WeekOldVillage, writeWeekOldVillage } from "../support/week-old-village.ts";
+import {
+  type WeekOldVillage,
+  waitUntilRestored,
+  writeWeekOldVillage,
+} from "../support/week-old-village.ts";
 
 export const usualSize = {
   regulars: 25,
@@ -53,19 +57,15 @@ export interface ServedVillage extends WeekOldVillage {
   readonly server: BuiltServer;
 }
 
-/** Returns whether the residents of a verbose server have their stored events back. */
-export const isRestored = (server: BuiltServer): boolean =>
-  /restored \d+ summ/.test(server.output());
-
 /** In a large village, version 1.0 keeps reading feeds for many minutes, and is measured as it is. */
 const maxRecoveryMs = 10_000;
 
 /**
  * Returns a check of whether each restored resident has read the feeds of the others, which ends its
- * start. It is also true once `maxRecoveryMs` have passed.
+ * start. For another checkout, it is also true once `maxRecoveryMs` have passed.
  */
-export function createRecoveryCheck({ residents }: WeekOldVillage) {
-  const endMs = performance.now() + maxRecoveryMs;
+export function createRecoveryCheck({ residents }: WeekOldVillage, checkout: string) {
+  const endMs = performance.now() + (checkout === "." ? Number.POSITIVE_INFINITY : maxRecoveryMs);
   return (server: BuiltServer): boolean =>
     performance.now() > endMs ||
     residents.every(({ name }) => server.output().includes(`(${name}) history: remembers`));
@@ -85,8 +85,8 @@ export async function withVillage(
   const args = ["--data-dir", village.dataDir, "--verbose", ...options];
   const server = await startBuiltServer(args, [], checkout);
   try {
-    await waitUntil("all residents are restored", () => isRestored(server));
-    const hasRecovered = createRecoveryCheck(village);
+    await waitUntilRestored(server, village);
+    const hasRecovered = createRecoveryCheck(village, checkout);
     await waitUntil("all residents have recovered", () => hasRecovered(server));
     await work({ ...village, server });
   } finally {

@@ -1,5 +1,6 @@
 /** The rows of the page, for a regular who has returned to a week-old village on a slow phone. */
 import { randomUUID } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Page } from "@playwright/test";
 import { devicePrefixOf } from "../../src/app/user-data/user-data.ts";
@@ -8,9 +9,10 @@ import { historyIsSettled, visitAfterBirth } from "../../tests/e2e/support/nara-
 import { storeSoul } from "../../tests/e2e/support/souls.ts";
 import { type GeneratedUserData, generateUserData } from "../../tests/support/large-user-data.ts";
 import { endWorkers, markStages, timeOfStage } from "../page/stages.ts";
+import { checkLadder } from "../page/village-checks.ts";
 import { withChromium } from "../support/chromium.ts";
-import { withVillage } from "./inputs.ts";
-import { type Interface, type Row, timeOf } from "./table.ts";
+import { type Size, withVillage } from "./inputs.ts";
+import { countContent, type Interface, type Row, timeOf } from "./table.ts";
 
 const cpuSlowdown = 4;
 /** The page's start has a row of its own, so the screens wait for the caching and preloading that follow it. */
@@ -23,6 +25,7 @@ interface Session {
   /** The friend with the longest conversation. */
   readonly friend: string;
   readonly url: string;
+  readonly size: Size;
 }
 
 interface Opening {
@@ -60,36 +63,45 @@ async function openFromHome(
   session: Session,
   view: ViewName,
   selector: string,
-  use?: (page: Page) => Promise<number>,
+  use?: (session: Session) => Promise<number | undefined>,
 ) {
   const { page } = session;
   const openingMs = await open(session, view, selector);
-  const timeMs = (await use?.(page)) ?? openingMs;
+  const timeMs = (await use?.(session)) ?? openingMs;
   await page.goBack();
   await page.locator(selector).first().waitFor({ state: "detached" });
   await historyIsSettled(page);
   return timeMs;
 }
 
-async function sendLetter(page: Page): Promise<number> {
+async function sendLetter({ page }: Session): Promise<number> {
   const text = randomUUID();
   await page.locator(".conversation textarea").fill(text);
   return page.evaluate(async (sent) => {
     const startMs = performance.now();
     document.querySelector<HTMLFormElement>(".conversation form")?.requestSubmit();
-    while (!document.querySelector(".conversation [role=log]")?.textContent?.includes(sent))
+    while (!document.querySelector(".conversation [role=log]")?.textContent?.includes(sent)) {
+      if (performance.now() > startMs + 120_000) throw new Error("The letter is not shown.");
       await new Promise(requestAnimationFrame);
+    }
     await new Promise((resolve) => setTimeout(resolve));
     return performance.now() - startMs;
   }, text);
 }
 
-const saveBackup = (page: Page): Promise<number> =>
-  timeOf(() =>
-    Promise.all([
-      page.waitForEvent("download"),
-      page.locator(".settings .buttons > .primary").dispatchEvent("click"),
-    ]),
+const saveBackup = ({ page, size }: Session): Promise<number> =>
+  timeOf(
+    () =>
+      Promise.all([
+        page.waitForEvent("download"),
+        page.locator(".settings .buttons > .primary").dispatchEvent("click"),
+      ]),
+    async ([download]) => {
+      const [, data = ""] =
+        /Data:([^:]*)Check:/.exec(await readFile(await download.path(), "utf8")) ?? [];
+      const json = Buffer.from(data, "base64").toString();
+      return countContent("the backup", json, ['"type":"letter"', size.letters]);
+    },
   );
 
 /** Returns the time until Home shows its diary, with a worker that has to load the user data. */
@@ -136,12 +148,22 @@ export const page: Interface<Session> = {
         const tab = await profile.newPage();
         tab.setDefaultTimeout(120_000);
         const userData = generateUserData(regular, input.size);
-        const session = { page: tab, url: server.url, friend: userData.friends[0]?.name ?? "" };
+        const session = {
+          page: tab,
+          url: server.url,
+          friend: userData.friends[0]?.name ?? "",
+          size: input.size,
+        };
         await storeSoul(tab, server.url, { soul: regular.soulText, name: regular.name });
         await storeUserData(tab, userData);
         await visitAfterBirth(tab, server.url);
         // The ladder waits for the village's history. After a reload, no screen has been open yet.
-        await openFromHome(session, "clout", ".clout .ladder");
+        await openFromHome(
+          session,
+          "clout",
+          ".clout .ladder",
+          async () => void (await checkLadder(tab, input.size.regulars)),
+        );
         await visitAfterBirth(tab, server.url);
         await tab.locator(".hill > [data-nara]").first().waitFor();
         await sleep(settleMs);

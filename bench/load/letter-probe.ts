@@ -9,11 +9,14 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara } from "../../src/library/node.ts";
+import { checkLogLine, type Work } from "../support/checks.ts";
+import { waitUntil } from "../support/wait-until.ts";
 
 type Phase = "idle" | "arrivals";
 type Command = Phase | "pause" | "report";
 
 export interface ProbeReport extends Record<Phase, readonly number[]> {
+  readonly sent: number;
   /** Letters that have not arrived. Their latency is the time for which they have been under way. */
   readonly lost: number;
 }
@@ -23,6 +26,14 @@ export interface LetterProbe {
   pause(): void;
   /** Returns the latencies of each phase so far, in ms and in the order of sending. */
   report(): Promise<ProbeReport>;
+}
+
+export function listProbeWork({ idle, arrivals, sent, lost }: ProbeReport): readonly Work[] {
+  const phases = [idle, arrivals].filter((latencies) => latencies.length > 0);
+  return [
+    { what: "phases probed", done: phases.length, claimed: 2 },
+    { what: "letters of the probe delivered", done: sent - lost, claimed: sent },
+  ];
 }
 
 /** The first argument with which the load test's program runs as the probe. */
@@ -36,7 +47,11 @@ const warmUpShare = 1 / 4;
  * towards the arrivals.
  */
 export async function startLetterProbe(server: string, idleMs: number): Promise<LetterProbe> {
-  const child = fork(process.argv[1] ?? "", [probeArgument, server], { execArgv: [] });
+  const child = fork(process.argv[1] ?? "", [probeArgument, server], {
+    execArgv: [],
+    silent: true,
+  });
+  child.stderr?.setEncoding("utf8").on("data", (text: string) => console.error(text));
   const exited = once(child, "exit").then(() => Promise.reject(new Error("The probe has failed.")));
   const receive = async () => (await Promise.race([once(child, "message"), exited]))[0];
   const send = (command: Command) => void child.send(command);
@@ -61,7 +76,7 @@ export async function runLetterProbe(server: string): Promise<void> {
   let phase: Command | undefined;
 
   const connect = async () => {
-    const nara = await createNara({ server, device: createMemoryDevice() });
+    const nara = await createNara({ server, device: createMemoryDevice(), log: checkLogLine });
     nara.on("letter", ({ text }) => {
       const letter = letters[Number(text)];
       if (letter !== undefined) letter.arrivedMs ??= performance.now();
@@ -73,7 +88,10 @@ export async function runLetterProbe(server: string): Promise<void> {
   const invitation = await alice.invite();
   const accepted = invitation.ok ? await bob.acceptInvitation(invitation.value.code) : invitation;
   if (!accepted.ok) throw new Error(accepted.error.code);
-  while (!(await alice.historyWith(bob.key)).ok) await sleep(100);
+  await waitUntil(
+    "the probe's naras are friends",
+    async () => (await alice.historyWith(bob.key)).ok,
+  );
 
   const latenciesOf = (wanted: Phase): number[] =>
     letters
@@ -82,6 +100,7 @@ export async function runLetterProbe(server: string): Promise<void> {
   const report = (): ProbeReport => ({
     idle: latenciesOf("idle"),
     arrivals: latenciesOf("arrivals"),
+    sent: letters.length,
     lost: letters.filter(({ arrivedMs }) => arrivedMs === undefined).length,
   });
   process.on("message", (command: Command) => {

@@ -34,9 +34,7 @@ export async function startLightClient(deps: LightClientDeps) {
   const { server, identity, clock } = deps;
   const keyPair = deps.crypto.keyPair(identity.soul.seed);
   const urls = { plazaUrl: socketUrl("mqtt", server), relayUrl: socketUrl("tunnel", server) };
-  const openSocket = (url: string, protocols: string | string[]) =>
-    new deps.WebSocket(url, protocols);
-  const connection = connectToServer({ ...deps, ...urls, keyPair, openSocket });
+  const connection = connectToServer({ ...deps, ...urls, keyPair });
   const startedMs = clock.monotonicMs();
   const nara: LightNara = {
     ...connection,

@@ -1,6 +1,6 @@
 /**
  * The load test: `npm run load -- --help`. It prints a progress line every minute, and a one-line
- * JSON summary at the end.
+ * JSON summary at the end. It exits with 1 if it has failed (support/checks.ts).
  */
 import { constants, setPriority } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,8 +10,9 @@ import { createSystemRandom } from "../../src/adapters/random.ts";
 import { errorMessage } from "../../src/nara/base/result.ts";
 import { type Identity, mintIdentity } from "../../src/nara/identity/identity.ts";
 import { shutdownSignals } from "../../src/relay/process/daemon.ts";
-import { drainMs, startCorrespondence } from "./correspondence.ts";
-import { probeArgument, runLetterProbe, startLetterProbe } from "./letter-probe.ts";
+import { checkWork, isDone, runChecked, type Work } from "../support/checks.ts";
+import { startCorrespondence } from "./correspondence.ts";
+import { listProbeWork, probeArgument, runLetterProbe, startLetterProbe } from "./letter-probe.ts";
 import { startLightClient } from "./light-client.ts";
 import { createLightVillage, type LightVillage } from "./light-village.ts";
 import { type LoadOptions, parseLoadOptions, usage } from "./options.ts";
@@ -23,11 +24,16 @@ import { createVisitorSockets, type VisitorSockets } from "./visitor-socket.ts";
 const minuteMs = 60_000;
 /** The arrivals last until this long after the last visitor is online, when it has been greeted. */
 const greetingMs = 10_000;
+/** Long enough for two letters of the probe. */
+const minIdleMs = 3000;
+/** How long the last visitors, friendships and letters may take after the end. */
+const maxDrainMs = 300_000;
 
 async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promise<void> {
   const { visitors, realNaras, minutes, fault } = options;
   console.log("Measuring the latency of letters on the idle server.");
-  const probe = await startLetterProbe(servers.url, Math.min(minuteMs, (minutes * minuteMs) / 6));
+  const idleMs = Math.max(minIdleMs, Math.min(minuteMs, (minutes * minuteMs) / 6));
+  const probe = await startLetterProbe(servers.url, idleMs);
   // Real visitors have their own devices, so these must not take a core from the server or the probe.
   setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   console.log(
@@ -68,16 +74,35 @@ async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promis
     }
   };
 
+  const listWork = async (): Promise<readonly Work[]> => [
+    {
+      what: "visitors online",
+      done: crowd.all.filter((it) => it.isOnline()).length,
+      claimed: visitors,
+    },
+    { what: "faults survived", done: secondsUntilAllBack === null ? 0 : 1, claimed: fault ? 1 : 0 },
+    ...crowd.correspondence.work(),
+    ...listProbeWork(await probe.report()),
+  ];
+  const drain = async (): Promise<readonly Work[]> => {
+    const endMs = performance.now() + maxDrainMs;
+    for (; ; await sleep(1000)) {
+      const work = await listWork();
+      const hasGivenUp = Object.keys(crowd.failures).length > 0 || performance.now() > endMs;
+      if (work.every(isDone) || hasGivenUp) return work;
+    }
+  };
+
   const arrived = arrive(options, servers.url, crowd).then(() => sleep(greetingMs));
-  // The test ends on time even if a task is still running, and ends early if a task fails.
   const tasks = Promise.all([
-    Promise.race([arrived, until(minutes * minuteMs - drainMs)]).then(probe.pause),
+    Promise.race([arrived, until(minutes * minuteMs)]).then(probe.pause),
     fault && injectFault(fault),
   ]);
-  const printed = printLines();
-  await Promise.race([printed, tasks.then(() => printed)]);
-  const { serverLog, ...summary } = await stats.summary();
-  for (const line of serverLog) console.error(line);
+  // The test ends even if a task is still running, and ends early if a task fails.
+  const drained = printLines().then(drain);
+  (await Promise.race([drained, tasks.then(() => drained)])).forEach(checkWork);
+  const { serverWarnings, ...summary } = await stats.summary();
+  for (const line of serverWarnings) console.warn(line);
   const settings = { visitors, realNaras, lightClients: visitors - realNaras, minutes };
   const failedVisitors = visitors - crowd.secondsUntilOnline.length;
   const afterFault = fault && { fault: { ...fault, secondsUntilAllBack } };
@@ -159,18 +184,13 @@ async function main(): Promise<number> {
     for (const signal of shutdownSignals) process.on(signal, resolve);
   });
   void signalled.then(stop).then(() => process.exit(1));
-  try {
-    await runLoadTest(
-      options.value,
-      await startLoadedServers(options.value, (cleanup) => cleanups.push(cleanup)),
-    );
-    return 0;
-  } catch (error) {
-    console.error(errorMessage(error));
-    return 1;
-  } finally {
-    await stop();
-  }
+  const { value } = options;
+  const hasPassed = await runChecked(() =>
+    startLoadedServers(value, (cleanup) => cleanups.push(cleanup))
+      .then((servers) => runLoadTest(value, servers))
+      .finally(stop),
+  );
+  return hasPassed ? 0 : 1;
 }
 
 if (process.argv[2] === probeArgument) await runLetterProbe(process.argv[3] ?? "");

@@ -23,7 +23,7 @@ A few visitors are real naras, which are measured. The others are light clients.
 In steady state, naras publish only every four minutes, so run for ten minutes to measure it.
 
   --visitors N          number of visitors; all stay until the end
-  --minutes M           duration, from the first arrival
+  --minutes M           duration, from the first arrival; unfinished work then has five more minutes
   --servers K           more than 1 adds three NATS nodes and a round-robin proxy; requires nats-server (1)
   --real N              number of visitors that are real naras (10)
   --arrival SECONDS     ramp-up time in which all visitors arrive (60, at most half of the duration)

@@ -6,6 +6,7 @@
 import { createNodePlaza } from "../../src/adapters/plaza/mqtt-node.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNaraOn } from "../../src/library/create-nara.ts";
+import { checkLogLine } from "../support/checks.ts";
 import type { LoadUser } from "./correspondence.ts";
 import type { ReceivedBytes, VisitorSockets } from "./visitor-socket.ts";
 
@@ -34,15 +35,15 @@ const minuteMs = 60_000;
 /** Starts a real nara. Resolves when it is connected, and rejects if the library gives up. */
 export async function startRealVisitor(
   server: string,
-  { WebSocket, received }: VisitorSockets,
+  { openSocket, received }: VisitorSockets,
 ): Promise<RealVisitor> {
   const nara = await createNaraOn(
     {
       createPlaza: (url) => createNodePlaza({ url }),
       sendsHeaders: false,
-      openSocket: (url, protocols) => new WebSocket(url, protocols),
+      openSocket,
     },
-    { server, device: createMemoryDevice() },
+    { server, device: createMemoryDevice(), log: checkLogLine },
   );
   await nara.start({ timeoutMs: Number.POSITIVE_INFINITY });
   const missing = new Set<string>();

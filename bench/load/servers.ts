@@ -25,8 +25,8 @@ export interface LoadedServers {
   villages(): Promise<number>;
   /** Returns the running servers' counts of rejected connections and requests, by reason. */
   rejections(): Promise<Record<string, number>>;
-  /** Returns the warnings and errors that the servers have logged since they started. */
-  logLines(): readonly string[];
+  /** Returns the warnings that the servers have logged since they started. */
+  warnings(): readonly string[];
   restart(): Promise<void>;
   /** Kills one server and one NATS node. */
   kill(): Promise<void>;
@@ -46,7 +46,7 @@ export interface ServerUsage {
  *   released even if a later step fails
  */
 export async function startLoadedServers(
-  { servers: count, villageSize, profileFolder, checkout }: LoadOptions,
+  { servers: count, villageSize, profileFolder, checkout, fault }: LoadOptions,
   onCleanup: (stop: () => unknown) => void,
 ): Promise<LoadedServers> {
   const folder = mkdtempSync(join(tmpdir(), "nara-load-"));
@@ -73,7 +73,8 @@ export async function startLoadedServers(
   const stop = async () =>
     void (await Promise.all(current().map((server) => end(server, "SIGTERM"))));
   onCleanup(stop);
-  while (runs.length < count) runs.push([await startBuiltServer(options, nodeOptions, checkout)]);
+  while (runs.length < count)
+    runs.push([await startBuiltServer(options, nodeOptions, checkout, fault?.type === "kill")]);
   const proxy = nats && (await startRoundRobin(current().map(({ port }) => port)));
   onCleanup(() => proxy?.stop());
   const findMetrics = async (pattern: RegExp) =>
@@ -99,8 +100,7 @@ export async function startLoadedServers(
         counts[reason] = (counts[reason] ?? 0) + Number(n);
       return counts;
     },
-    logLines: () =>
-      runs.flat().flatMap((server) => server.output().match(/^(!|✗|nara-tab:) .*$/gm) ?? []),
+    warnings: () => runs.flat().flatMap((server) => server.output().match(/^! .*$/gm) ?? []),
     async restart() {
       await stop();
       for (const processes of runs)

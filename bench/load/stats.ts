@@ -21,8 +21,8 @@ export interface Crowd {
   readonly failures: Record<string, number>;
 }
 
-/** Maximum number of server log lines in the summary. */
-const maxLogLines = 20;
+/** Maximum number of server warnings in the summary. */
+const maxWarnings = 20;
 /** A server is at its limit when the p95 latency of letters is this many times that of an idle one. */
 const slowRatio = 5;
 
@@ -128,7 +128,7 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
         p99: Math.round(ownLag.percentile(99) / 1e6),
         max: Math.round(ownLag.max / 1e6),
       },
-      serverLog: servers.logLines().slice(0, maxLogLines),
+      serverWarnings: servers.warnings().slice(0, maxWarnings),
     }),
   };
 }

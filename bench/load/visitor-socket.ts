@@ -1,9 +1,10 @@
 /**
- * Creates the WebSocket class of one load-test visitor. Its sockets connect from the visitor's own
+ * Opens the WebSockets of one load-test visitor. They connect from the visitor's own
  * loopback address, and count the bytes that they receive.
  */
 import type { Socket } from "node:net";
 import { WebSocket as NodeWebSocket } from "ws";
+import type { ClientSocket } from "../../src/adapters/client-socket.ts";
 
 export interface ReceivedBytes {
   readonly plaza: number;
@@ -11,7 +12,7 @@ export interface ReceivedBytes {
 }
 
 export interface VisitorSockets {
-  readonly WebSocket: typeof WebSocket;
+  openSocket(url: string, protocols: string | string[]): ClientSocket;
   /** Returns the bytes read at the TCP level, summed over all connections so far. */
   received(): ReceivedBytes;
   /** Discards incoming plaza messages before they are parsed, whenever `isWanted` returns false. */
@@ -45,8 +46,7 @@ export function createVisitorSockets(index: number): VisitorSockets {
   const bytesOf = (all: readonly Socket[]) =>
     all.reduce((sum, socket) => sum + socket.bytesRead, 0);
   return {
-    // The cast is safe, because the `ws` class implements every WebSocket member that a nara uses.
-    WebSocket: VisitorSocket as unknown as typeof WebSocket,
+    openSocket: (url, protocols) => new VisitorSocket(url, protocols),
     filterMessages(isWanted) {
       wantsMessages = isWanted;
     },

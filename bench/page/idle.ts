@@ -9,6 +9,7 @@ import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
 import { measureVerificationS } from "../support/cpu-baseline.ts";
 import { formatValue, printMeasurement } from "../support/report.ts";
+import { waitForHome } from "./village-checks.ts";
 
 const maxRatio = 1.5;
 /** With 0.25 ms per signature, this is 5 % of a core. */
@@ -16,8 +17,8 @@ const verificationsPerS = 200;
 
 /** Passive residents still welcome a visitor, so about one scene plays in each of the first minutes. */
 const companies = {
-  "an idle page without neighbours": ["--residents", "0"],
-  "with three residents, and their scenes": ["--residents", "3", "--passive-residents"],
+  "an idle page without neighbours": 0,
+  "with three residents, and their scenes": 3,
 };
 
 /**
@@ -26,15 +27,15 @@ const companies = {
  */
 export async function reportIdle(warmUpMs: number, checkout: string | undefined): Promise<void> {
   console.log("  CPU usage. The baseline is the same page with reduced motion.");
-  const compare = (options: readonly string[], folder: string) =>
+  const compare = (residents: number, folder: string) =>
     Promise.all([
-      percentOfCore(options, folder, "no-preference", warmUpMs),
-      percentOfCore(options, folder, "reduce", warmUpMs),
+      percentOfCore(residents, folder, "no-preference", warmUpMs),
+      percentOfCore(residents, folder, "reduce", warmUpMs),
     ]);
-  for (const [name, options] of Object.entries(companies)) {
+  for (const [name, residents] of Object.entries(companies)) {
     const [[value, baseline], theirs] = await Promise.all([
-      compare(options, "."),
-      checkout === undefined ? undefined : compare(options, checkout),
+      compare(residents, "."),
+      checkout === undefined ? undefined : compare(residents, checkout),
     ]);
     printMeasurement({ name, value, unit: "% of a core", baseline, budget: { maxRatio } });
     printMeasurement({
@@ -53,16 +54,21 @@ export async function reportIdle(warmUpMs: number, checkout: string | undefined)
 }
 
 async function percentOfCore(
-  options: readonly string[],
+  residents: number,
   checkout: string,
   reducedMotion: "reduce" | "no-preference",
   warmUpMs: number,
 ): Promise<number> {
+  const options = [
+    "--residents",
+    `${residents}`,
+    ...(residents > 0 ? ["--passive-residents"] : []),
+  ];
   const server = await startBuiltServer(options, [], checkout);
   return withChromium(async (browser) => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion });
     await page.goto(server.url);
-    await sleep(warmUpMs);
+    await Promise.all([sleep(warmUpMs), waitForHome(page, residents)]);
     const session = await browser.newBrowserCDPSession();
     const [startMs, beforeS] = [performance.now(), await cpuS(session)];
     await sleep(2 * warmUpMs);

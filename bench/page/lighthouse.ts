@@ -33,6 +33,7 @@ interface LighthouseReport {
       readonly score: number | null;
       readonly displayValue?: string;
       readonly numericValue?: number;
+      readonly details?: { readonly items?: readonly { readonly description?: string }[] };
     };
   };
 }
@@ -99,7 +100,13 @@ function measure(url: string, options: readonly string[], attempts = 3): Lightho
       stdio: ["ignore", "pipe", "pipe"],
     },
   );
-  if (status === 0) return JSON.parse(stdout);
+  if (status === 0) {
+    const report: LighthouseReport = JSON.parse(stdout);
+    // Lighthouse starts its own browser. Only a run with all categories has this audit.
+    for (const { description } of report.audits["errors-in-console"]?.details?.items ?? [])
+      console.error(`An error in a page: ${description}`);
+    return report;
+  }
   if (attempts === 1 || !stderr?.includes("NO_NAVSTART"))
     throw new Error(`Lighthouse could not measure the page: ${stderr}`);
   console.log("      A run is repeated, because its trace was incomplete.");

@@ -14,10 +14,14 @@ import { storeSoul } from "../../tests/e2e/support/souls.ts";
 import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
 import { formatValue, median, printMeasurement } from "../support/report.ts";
-import { waitUntil } from "../support/wait-until.ts";
-import { type WeekOldVillage, writeWeekOldVillage } from "../support/week-old-village.ts";
+import {
+  type WeekOldVillage,
+  waitUntilRestored,
+  writeWeekOldVillage,
+} from "../support/week-old-village.ts";
 import { openLink, slowSpeed } from "./slow-link.ts";
 import { endWorkers, markStages, timeOfStage } from "./stages.ts";
+import { checkLadder } from "./village-checks.ts";
 
 const cpuSlowdown = 4;
 const maxKilobytes = 250;
@@ -95,9 +99,10 @@ async function measureBuild(
   browser: Browser,
   checkout: string,
   dataDir: string,
-  { regular, residents }: WeekOldVillage,
+  village: WeekOldVillage,
   runs: number,
 ): Promise<Return[]> {
+  const { regular, regularCount, residents } = village;
   const server = await startBuiltServer(["--data-dir", dataDir, "--verbose"], [], checkout);
   // Residents that have just started are slow to greet.
   const settled = sleep(1000 * newlyStartedS);
@@ -123,7 +128,7 @@ async function measureBuild(
       hill: residents.map(({ name }) => `.hill > [data-nara="${name}"]`).join(),
       ladder: ".clout .ladder",
     });
-    await waitUntil("all residents are restored", () => /restored \d+ summ/.test(server.output()));
+    await waitUntilRestored(server, village);
     // The previous visit fills the caches.
     const previous = await profile.newPage();
     await storeSoul(previous, link.url, { soul: regular.soulText, name: regular.name });
@@ -144,8 +149,7 @@ async function measureBuild(
         const bytesBefore = linkBytes();
         const ladderS = await openLadder(page);
         const kilobytes = (linkBytes() - bytesBefore) / 1024;
-        const status = (await page.locator(".clout [role=status]").first().textContent()) ?? "";
-        return { ladderS, kilobytes, status };
+        return { ladderS, kilobytes, status: await checkLadder(page, regularCount) };
       });
       returns.push({ ...onHome, ...onLadder });
     }

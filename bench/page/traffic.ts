@@ -14,6 +14,7 @@ import type { BenchOptions } from "../support/options.ts";
 import { formatValue, printMeasurement } from "../support/report.ts";
 import { waitUntil } from "../support/wait-until.ts";
 import { openLink } from "./slow-link.ts";
+import { checkLadder, waitForHome } from "./village-checks.ts";
 
 /** The budget without a baseline, for the busy village after a week. */
 const maxKilobytes = 705;
@@ -71,7 +72,7 @@ async function measureTraffic(
     const page = await browser.newPage();
     await storeSoul(page, link.url, soul);
     await visitAfterBirth(page, link.url);
-    await sleep(visitMs);
+    await Promise.all([sleep(visitMs), waitForHome(page, 1)]);
     const visitKilobytes = link.webSocketBytes() / 1024;
 
     await navigateTo(page, "Neighbours");
@@ -82,7 +83,7 @@ async function measureTraffic(
     // The rows may cause further requests.
     await sleep(visitMs / 60);
     const ladderKilobytes = link.webSocketBytes() / 1024 - visitKilobytes;
-    return { visitKilobytes, ladderKilobytes, status: await readStatus() };
+    return { visitKilobytes, ladderKilobytes, status: await checkLadder(page, 1) };
   } finally {
     link.close();
     await server.stop();

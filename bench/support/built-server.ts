@@ -4,6 +4,7 @@ import buildIfNeeded from "../../tests/e2e/support/build-if-needed.ts";
 import { type Program, startProgram } from "../../tests/e2e/support/program.ts";
 import { freePort } from "../../tests/support/free-ports.ts";
 import { temporaryDataDir } from "../../tests/support/temporary-data-dir.ts";
+import { checkLog } from "./checks.ts";
 
 export interface BuiltServer extends Program {
   readonly port: number;
@@ -15,13 +16,19 @@ export interface BuiltServer extends Program {
   startAgain(): Promise<BuiltServer>;
 }
 
-/** Builds the server if needed, starts it, and resolves when it has printed its address. */
+/**
+ * Builds the server if needed, starts it, and resolves when it has printed its address. The run fails
+ * if the server ends by itself, or has logged an error by the time it ends.
+ *
+ * @param hasOutage see `checkLog`
+ */
 export async function startBuiltServer(
   options: readonly string[] = [],
   nodeOptions: readonly string[] = [],
   checkout = ".",
+  hasOutage = false,
 ): Promise<BuiltServer> {
-  buildIfNeeded();
+  if (checkout === ".") buildIfNeeded();
   const port = await freePort();
   const args = [
     ...nodeOptions,
@@ -40,8 +47,21 @@ export async function startBuiltServer(
       [...args, ...data.options],
       /http:\/\/[^\s/]+:\d+/,
     );
-    void server.ended.then(data.remove);
-    return { ...server, port, url, startMs: performance.now() - spawnedMs, startAgain };
+    const startMs = performance.now() - spawnedMs;
+    let isStopped = false;
+    const ended = server.ended.then(() => {
+      data.remove();
+      checkLog(server.output(), hasOutage);
+      if (!isStopped)
+        console.error(`The server has ended by itself:\n${server.output().slice(-2000)}`);
+    });
+    const stopBy = async (signal: NodeJS.Signals): Promise<void> => {
+      isStopped = true;
+      await Promise.all([server.stopBy(signal), ended]);
+    };
+    const stop = () => stopBy("SIGTERM");
+    const ending = { ended, stop, stopBy, [Symbol.asyncDispose]: stop };
+    return { ...server, ...ending, port, url, startMs, startAgain };
   };
   return startAgain();
 }

@@ -1,8 +1,17 @@
 import type { CheckedEvent } from "../../src/nara/ledger/event-trust.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 
-export function addAll(ledger: Ledger, events: readonly CheckedEvent[]): void {
-  for (const event of events) ledger.add(event);
+/**
+ * Returns how many of the events the ledger has merged. That includes outdated bookkeeping, of which it
+ * retains only the newest.
+ */
+export function addAll(ledger: Ledger, events: readonly CheckedEvent[]): number {
+  let merged = 0;
+  for (const event of events) {
+    const result = ledger.add(event);
+    if (result.ok || result.error === "outdated") merged += 1;
+  }
+  return merged;
 }
 
 /**

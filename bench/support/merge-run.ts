@@ -17,7 +17,8 @@ import { createKeyring } from "../../src/nara/trust/keyring.ts";
 import { type EventMix, type MixedNara, untilNs } from "./event-mix.ts";
 
 export interface MergeRun {
-  ingest(page: string): Promise<void>;
+  /** Returns how many events were merged, counted as `addAll` does. */
+  ingest(page: string): Promise<number>;
 }
 
 /** Stands still at the end of the event mix. */
@@ -32,7 +33,6 @@ export function createMergeRun(port: Crypto, known: readonly MixedNara[]): Merge
   const keyring = createKeyring({ name: "me", id: "my-id", publicKey: "" }, () => 0);
   for (const { name, publicKey } of known) keyring.pin(name, undefined, encodeBase64(publicKey));
   const tierOf = () => "trusted" as const;
-  let rejected = 0;
   const ingestion = createIngestion({
     verifier: createEventVerifier({
       clock,
@@ -47,10 +47,7 @@ export function createMergeRun(port: Crypto, known: readonly MixedNara[]): Merge
     tierOf,
     clock,
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
-    countDrop(reason) {
-      // "outdated" is expected, because the ledger retains only the newest bookkeeping.
-      if (reason !== "outdated") rejected++;
-    },
+    countDrop() {},
   });
   return {
     async ingest(page) {
@@ -60,8 +57,9 @@ export function createMergeRun(port: Crypto, known: readonly MixedNara[]): Merge
       const claim = from && syncResponseClaim(response.value, from.publicKey);
       const [isValid] = claim === undefined ? [false] : await port.verify([claim]);
       if (isValid !== true) throw new Error("a page has an invalid signature");
-      await ingestion.ingest(response.value.events, { path: "sync", from: response.value.from });
-      if (rejected > 0) throw new Error(`${rejected} valid events were rejected`);
+      const source = { path: "sync", from: response.value.from } as const;
+      const { added, dropped } = await ingestion.ingest(response.value.events, source);
+      return added + (dropped.get("outdated") ?? 0);
     },
   };
 }

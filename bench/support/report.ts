@@ -28,8 +28,12 @@ type Measurement = {
   | { readonly unit: TimeUnit; readonly budget: Deadline }
 );
 
+/** A missed budget is only printed. The run fails if nothing was measured. */
 export function printMeasurement(measurement: Measurement): void {
   console.log(formatMeasurement(measurement));
+  const { name, value, baseline = value } = measurement;
+  if (![value, baseline].every((result) => Number.isFinite(result) && result > 0))
+    console.error(`Nothing was measured for "${name.trim()}".`);
 }
 
 /** Returns a line that ends in "ok" or "miss". A result that is NaN or infinite is a miss. */

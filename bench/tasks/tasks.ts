@@ -9,6 +9,7 @@ import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { type Clout, createClout } from "../../src/nara/projections/clout.ts";
 import { sampleEvents } from "../../src/nara/sync/sample.ts";
 import { unlimited } from "../../src/nara/testing/unlimited-clout.ts";
+import { checkWork } from "../support/checks.ts";
 import { mixWithFakeSignatures, mixWithRealSignatures } from "../support/event-mix.ts";
 import { addAll, countToFill, fillLedger } from "../support/fill-ledger.ts";
 import { clock, createMergeRun, pagesOf } from "../support/merge-run.ts";
@@ -49,15 +50,21 @@ async function measureHistory({ shortHistory, history, capacity }: TaskSizes): P
   const lines = encode().split("\n");
   const receiveMs = (count: number): Promise<number> => {
     const pages = pagesOf({ naras, events: events.slice(0, count) });
-    return bestMs(async () => {
+    return bestMs("events verified and merged", count, async () => {
       const run = createMergeRun(port, naras);
-      for (const page of pages) await run.ingest(page);
+      let merged = 0;
+      for (const page of pages) merged += await run.ingest(page);
+      return merged;
     });
   };
   return {
-    [`decode ${history} events`]: await bestMs(() => lines.map((line) => decodeSyncEvent(line))),
-    "encode them": await bestMs(encode),
-    "merge them, unverified": await bestMs(() =>
+    [`decode ${history} events`]: await bestMs(
+      "events decoded",
+      history,
+      () => lines.map((line) => decodeSyncEvent(line)).filter(({ ok }) => ok).length,
+    ),
+    "encode them": await bestMs("events encoded", history, () => countLines(encode())),
+    "merge them, unverified": await bestMs("events merged", history, () =>
       addAll(createLedger({ capacity }), events.map(alreadyChecked)),
     ),
     "decode, verify and merge them": await receiveMs(history),
@@ -81,26 +88,58 @@ async function measureFullLedger({ capacity }: TaskSizes): Promise<TaskTimes> {
   };
   const clout = buildClout();
   const nowS = secondsOf(clock.nowNs());
+  const teasers = new Set(
+    latest.flatMap(({ kind, payload }) =>
+      kind === "social" && payload.type === "tease" ? payload.actor : [],
+    ),
+  );
   return {
     "full ledger: add an event":
-      (await bestMs(() => addAll(ledger, additions.splice(0, additionsPerRun)))) / additionsPerRun,
-    [`full ledger: sample ${maxSyncEvents}`]: await bestMs(() =>
-      sampleEvents(ledger.sharedSamplePool(), maxSyncEvents, sampler),
+      (await bestMs("events added", additionsPerRun, () =>
+        addAll(ledger, additions.splice(0, additionsPerRun)),
+      )) / additionsPerRun,
+    [`full ledger: sample ${maxSyncEvents}`]: await bestMs(
+      "events sampled",
+      maxSyncEvents,
+      () => sampleEvents(ledger.sharedSamplePool(), maxSyncEvents, sampler).length,
     ),
-    "full ledger: build clout, and read it once": await bestMs(() => buildClout().scores(nowS)),
-    "full ledger: read clout again": await bestMs(() => clout.scores(nowS)),
+    "full ledger: build clout, and read it once": await bestMs(
+      "naras scored",
+      teasers.size,
+      () => buildClout().scores(nowS).size,
+    ),
+    "full ledger: read clout again": await bestMs(
+      "naras scored again",
+      teasers.size,
+      () => clout.scores(nowS).size,
+    ),
   };
 }
 
-/** Returns the time of the fastest run. */
-async function bestMs(task: () => unknown): Promise<number> {
+function countLines(text: string): number {
+  let count = 1;
+  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) count += 1;
+  return count;
+}
+
+/**
+ * Returns the time of the fastest run.
+ *
+ * @param task returns how much of `what` it has done
+ */
+async function bestMs(
+  what: string,
+  claimed: number,
+  task: () => number | Promise<number>,
+): Promise<number> {
   const timesMs: number[] = [];
   while (timesMs.length < runs) {
     globalThis.gc?.();
     await new Promise((resolve) => setTimeout(resolve, sweepMs));
     const startMs = performance.now();
-    await task();
+    const done = await task();
     timesMs.push(performance.now() - startMs);
+    checkWork({ what, done, claimed });
   }
   return Math.min(...timesMs);
 }

@@ -38,6 +38,7 @@ import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts"
 import { type AppNetwork, createAppNetwork } from "../../tests/support/app-network.ts";
 import { browserHost } from "../../tests/support/lively-village.ts";
 import { seedOf } from "../../tests/support/network.ts";
+import { checkLogLine, checkWork } from "../support/checks.ts";
 import { measureVerificationS } from "../support/cpu-baseline.ts";
 import type { BenchOptions } from "../support/options.ts";
 import { printMeasurement } from "../support/report.ts";
@@ -46,6 +47,7 @@ import { printMeasurement } from "../support/report.ts";
 type BytesByKind = Map<string, number>;
 
 interface CountedPage {
+  readonly nara: AppNara;
   /** The bytes that the page received in each minute since it started. */
   readonly minutes: readonly BytesByKind[];
 }
@@ -80,7 +82,7 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
  * every two minutes. Their status is a copy of the measured nara's status.
  */
 async function measurePlaza(size: number): Promise<void> {
-  const network = createAppNetwork();
+  const network = createAppNetwork({ log: checkLogLine });
   const { clock, broker } = network;
   const phone = network.join("phone");
   phone.watch(() => {});
@@ -127,8 +129,7 @@ async function measurePlaza(size: number): Promise<void> {
   const before = process.cpuUsage();
   await clock.pass({ seconds: measuredS });
   const { user, system } = process.cpuUsage(before);
-  const met = phone.view().neighbours.filter(({ online }) => online === "ONLINE").length;
-  if (met !== size) throw new Error(`The nara has met ${met} of ${size} naras.`);
+  checkWork({ what: "naras met on the plaza", done: countOnline(phone), claimed: size });
   const [kb, seconds] = [bytes / 1000, (user + system) / 1e6].map((sum) => (60 * sum) / measuredS);
   const name = `a plaza of ${size} naras`;
   printMeasurement({
@@ -157,16 +158,35 @@ async function measureVillage(visitors: number, residents: number): Promise<void
     await clock.advance(60_000 / visitors);
   }
   await clock.pass({ minutes: 10 });
+  checkNeighbours(crowd, visitors + residents);
   printBytes(`${village}: first 3 minutes, all join together`, crowd, [0, 3]);
   printBytes(`${village}: per minute in steady state`, crowd, [3, 10]);
 
   const past = eventsOfEarlierVisitors(network);
-  for (const { name, runtime } of naras)
+  for (const { name, runtime } of naras) {
     await runtime.ingestion.ingest(past, { path: "import", from: name });
+    const known = runtime.keyring.names();
+    const done = [...known].filter((other) => other.startsWith("earlier-nara-")).length;
+    checkWork({ what: `earlier visitors known to ${name}`, done, claimed: earlierVisitors });
+  }
   const late = [openPage("short", true), openPage("medium", false)];
   await clock.pass({ minutes: 3 });
+  checkNeighbours(late, visitors + residents + late.length);
   printBytes(`${village}: first 3 minutes, new in an old village`, late.slice(0, 1), [0, 3]);
   printBytes(`${village}: first 3 minutes, returning to an old village`, late.slice(1), [0, 3]);
+}
+
+const countOnline = (nara: AppNara): number =>
+  nara.neighbours().filter(({ life }) => life.online === "ONLINE").length;
+
+/** Checks that each page has met everybody else in a village of `size` naras. */
+function checkNeighbours(pages: readonly CountedPage[], size: number): void {
+  for (const { nara } of pages)
+    checkWork({
+      what: `neighbours met by ${nara.name}`,
+      done: countOnline(nara),
+      claimed: size - 1,
+    });
 }
 
 /**
@@ -174,7 +194,12 @@ async function measureVillage(visitors: number, residents: number): Promise<void
  */
 async function startVillage(residents: number) {
   const crypto = createSimulatedCrypto();
-  const network = createAppNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const network = createAppNetwork({
+    crypto,
+    plazaLatencyMs: 20,
+    meshLatencyMs: 20,
+    log: checkLogLine,
+  });
   const { clock, broker } = network;
   const bootstrapPeers = Array.from({ length: residents }, (_, number) => ({
     name: `resident-number-${number}`,
@@ -246,7 +271,7 @@ async function startVillage(residents: number) {
       }),
     });
     clock.after(0, () => nara.runtime.apiOf(ownCloutService).follow(undefined));
-    return { minutes };
+    return { nara, minutes };
   };
   return { network, naras, openPage };
 }

@@ -9,6 +9,7 @@ import type {
   BootstrapPeer,
   Crypto,
   ErasedNaras,
+  Log,
   MeshTransport,
   Plaza,
 } from "../../src/nara/base/ports.ts";
@@ -98,6 +99,8 @@ export interface NetworkSettings {
   readonly crypto?: Crypto;
   /** How long each verification takes, to simulate a busy machine. */
   readonly verifyMs?: number;
+  /** Receives the log lines of all naras. */
+  readonly log?: Log;
 }
 
 /** Creates a network of naras that run only the protocol. See app-network.ts for the app. */
@@ -169,6 +172,7 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
             },
             log: (line) => {
               onLog?.(line.text);
+              settings.log?.(line);
               if (line.level === "error") errors.push(`${line.service}: ${line.text}`);
             },
           },

@@ -8,7 +8,7 @@
  * Otherwise it retries until the server has confirmed everything.
  */
 
-import { noMesh, type Plaza, type Ports } from "../../nara/base/ports.ts";
+import { noMesh, noPlaza, type Ports } from "../../nara/base/ports.ts";
 import { createNara, type NaraDeps } from "../../nara/nara.ts";
 import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
 import { builtInService, provide } from "../../nara/runtime/service.ts";
@@ -64,12 +64,6 @@ export interface Handover {
   /** Ends the handover, which also ends by itself. Unsent changes stay on the device. */
   stop(): Promise<void>;
 }
-
-/** A plaza that never opens. */
-const noPlaza: Plaza = {
-  address: "",
-  connect: () => ({ subscribe: async () => false, publish: () => false, close: async () => {} }),
-};
 
 export function createHandover(deps: HandoverDeps): Handover {
   const stop = (): Promise<void> => {

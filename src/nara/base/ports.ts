@@ -506,3 +506,9 @@ export const noMesh: MeshTransport = {
   unreachableReason: () => notConnected,
   onChange: () => () => {},
 };
+
+/** A plaza that never opens. */
+export const noPlaza: Plaza = {
+  address: "",
+  connect: () => ({ subscribe: async () => false, publish: () => false, close: async () => {} }),
+};
