@@ -66,10 +66,11 @@ async function measureTraffic(
   if (aged !== undefined && copy !== undefined) cpSync(aged, copy, { recursive: true });
   const server = await startBuiltServer(data.options, [], checkout);
   const link = await openLink(server.port, { bitsPerS: Number.POSITIVE_INFINITY, roundTripMs: 0 });
+  const profile = await browser.newContext();
   try {
     // Residents that have just started greet each other, which an ordinary visitor does not hear.
     await sleep(visitMs / 3);
-    const page = await browser.newPage();
+    const page = await profile.newPage();
     await storeSoul(page, link.url, soul);
     await visitAfterBirth(page, link.url);
     await Promise.all([sleep(visitMs), waitForHome(page, 1)]);
@@ -85,6 +86,7 @@ async function measureTraffic(
     const ladderKilobytes = link.webSocketBytes() / 1024 - visitKilobytes;
     return { visitKilobytes, ladderKilobytes, status: await checkLadder(page, 1) };
   } finally {
+    await profile.close();
     link.close();
     await server.stop();
     data.remove();

@@ -76,6 +76,10 @@ async function measureFullLedger({ capacity }: TaskSizes): Promise<TaskTimes> {
   const count = countToFill(capacity) + runs * additionsPerRun;
   const events = mixWithFakeSignatures({ seed: "tasks", count }).events.map(alreadyChecked);
   const additions = events.splice(-runs * additionsPerRun);
+  // A full ledger rejects the least important kinds. Each run has the same share of them.
+  const important = additions
+    .slice(0, additionsPerRun)
+    .filter(({ kind }) => kind !== "ping" && kind !== "seen");
   const ledger = createLedger({ capacity });
   fillLedger(ledger, events);
   const sampler = { me: "nara-0001", nowNs: clock.nowNs(), random: createSystemRandom() };
@@ -95,7 +99,7 @@ async function measureFullLedger({ capacity }: TaskSizes): Promise<TaskTimes> {
   );
   return {
     "full ledger: add an event":
-      (await bestMs("events added", additionsPerRun, () =>
+      (await bestMs("events added", important.length, () =>
         addAll(ledger, additions.splice(0, additionsPerRun)),
       )) / additionsPerRun,
     [`full ledger: sample ${maxSyncEvents}`]: await bestMs(
