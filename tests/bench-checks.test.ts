@@ -79,6 +79,7 @@ test.each<[LogLine["level"], string, boolean]>([
   ["warn", "set aside a mail item: x is not a function", false],
   ["warn", "mail.send failed: x is not a function", false],
   ["warn", "Failed to deliver a message to bob: timeout", true],
+  ["warn", "set aside outgoing mail: unavailable", true],
   ["warn", "the server is busy, so new connections have to wait", true],
   ["info", "a look-up failed", true],
 ])("for a nara or a server that logs the %s '%s', passing is %s", async (level, text, isPassed) => {

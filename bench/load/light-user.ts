@@ -1,7 +1,7 @@
 /**
- * The user of a light client (light-client.ts). It is a real nara with only the app's services for
- * sync, mail and notifications, so the server receives the same API requests as from a page. It has no
- * plaza and no mesh, because the light client imitates that traffic more cheaply.
+ * The user of a light client (light-client.ts). It is a real nara, so the server receives the same API
+ * requests as from a page. Only its services for sync, mail, notifications and removals are started.
+ * The light client imitates the plaza and the mesh more cheaply.
  */
 
 import { hpkePort, provideAppPorts } from "../../src/app/base/app-ports.ts";
@@ -34,8 +34,8 @@ export async function startLightUser(light: LightNara, crypto: Crypto): Promise<
   nara.runtime
     .apiOf(removalsService)
     .addSource(() => othersOf(light).map(({ name, publicKey }) => ({ name, key: publicKey })));
-  const started = await nara.start();
-  if (!started.ok) throw new Error(started.error);
+  for (const service of [deviceSyncService, friendsService, notificationsService, removalsService])
+    await nara.runtime.apiOf<{ start(): unknown }>(service).start();
   const { views } = nara.runtime.apiOf(deviceSyncService);
   return { publicKey: me.publicKey, commands: nara, syncState: () => views.sync().state };
 }

@@ -31,10 +31,10 @@ export function checkWork(work: Work): void {
 
 /**
  * Naras and servers survive many exceptions, and log them as warnings in these words. Other warnings
- * are about limits, and about peers that have left.
+ * are about limits, peers that have left, and a server that is restarting.
  */
 export const isCaughtError = (warning: string): boolean =>
-  /set aside|failed(?! to deliver)/i.test(warning);
+  /set aside(?!.*: unavailable$)|failed(?! to deliver)/i.test(warning);
 
 /** The log of a nara in this process. */
 export const checkLogLine: Log = ({ level, service, text, error }) => {
