@@ -110,6 +110,20 @@ async function busyPort(): Promise<string> {
 
 const exportText = String(readFixture("export"));
 
+/** Writes an unzipped export, in which the last but one byte of an entry is changed. */
+function withTypo({ write }: OldFolder, table: string, key: string): string {
+  const lines = exportText.split("\n").map((line) => {
+    const entry = JSON.parse(line || "{}");
+    if (entry.table !== table || entry.key !== key) return line;
+    const value = Buffer.from(entry.value, "base64");
+    return line.replace(
+      entry.value,
+      value.fill("0", value.length - 2, value.length - 1).toString("base64"),
+    );
+  });
+  return write("backup", lines.join("\n"));
+}
+
 /** The cause that is named, and a function that prepares it and returns the arguments. */
 type Refusal = readonly [
   string,
@@ -161,6 +175,8 @@ const refusedCommands: readonly Refusal[] = [
   ],
   ["not empty", ({ write }) => ["import", write("backup", exportText)]],
   ["truncated", ({ write }) => ["import", write("backup", exportText.slice(0, -9)), "--replace"]],
+  ["souls are damaged", (old) => ["import", withTypo(old, "souls", "1"), "--replace"]],
+  ["push keys are damaged", (old) => ["import", withTypo(old, "push-keys", "vapid"), "--replace"]],
   [
     "cannot be written",
     ({ write, folder }) => ["import", write("backup", exportText), "--replace", "--souls", folder],

@@ -20,7 +20,6 @@ import { highestPort } from "../relay/options/option-row.ts";
 import { openUplink } from "../relay/plaza/uplink.ts";
 import { loadBuiltPage } from "../relay/web/static-pages.ts";
 import { requireBlocklistFile } from "./access/blocklist-file.ts";
-import { readVapidKeys } from "./api/push.ts";
 import type { ServerContext } from "./base/context.ts";
 import { type Cluster, openCluster } from "./cluster/cluster.ts";
 import { capabilitiesOf } from "./options/capabilities.ts";
@@ -28,6 +27,7 @@ import type { Options } from "./options/options.ts";
 import { createEventFiles } from "./residents/event-import-export.ts";
 import { chooseResidents } from "./residents/souls.ts";
 import { readUsableFormat } from "./store/format.ts";
+import { readVapidKeys } from "./store/vapid-keys.ts";
 
 export interface PreflightDeps {
   readonly options: Options;

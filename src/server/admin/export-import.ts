@@ -11,6 +11,7 @@ import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
 import { errorReason } from "../../relay/base/text-file.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
@@ -31,10 +32,11 @@ import {
 } from "../store/format.ts";
 import { readSoulsFile, writeSoulsFile } from "../store/souls-file.ts";
 import { repairAdvice } from "../store/sqlite-file.ts";
-import { DamagedEntryError, encodeJson, type Store } from "../store/store.ts";
+import { DamagedEntryError, decodeJson, encodeJson, type Store } from "../store/store.ts";
 import { formatSouls, parseSouls } from "../store/stored-souls.ts";
 import { type TableSpec, tables } from "../store/tables.ts";
 import { createConverter, deleteOldEntries, oldTables } from "../store/upgrade-format.ts";
+import { vapidEntry } from "../store/vapid-keys.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { corruptMessage, decodeExport, type ExportedEntry, encodeExport } from "./export-file.ts";
 import { isServerRunning } from "./status.ts";
@@ -184,8 +186,8 @@ interface Summary {
   readonly format: number;
   readonly entries: number;
   readonly entriesByTable: ReadonlyMap<string, number>;
-  /** The souls of the first village, as they are stored. */
-  readonly soulsText: string;
+  /** The residents of the first village. */
+  readonly souls: readonly Identity[];
 }
 
 /** The bytes stay below the 48 MB of pending writes that the store allows. */
@@ -239,21 +241,28 @@ export const importCommand: AdminCommand<ProcessDeps> = {
   },
 };
 
+/** Also verifies the stored secrets without which no server starts (preflight.ts). */
 async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Promise<Summary> {
   let entries = 0;
   let soulsText = "";
+  let pushKeys: Uint8Array | undefined;
   const entriesByTable = new Map<string, number>();
   const format = await decodeExport(file, (entry) => {
     const { name } = specOf(entry);
     entriesByTable.set(name, (entriesByTable.get(name) ?? 0) + 1);
     if (name === tables.souls.name && entry.key === String(firstVillage))
       soulsText = fromUtf8(entry.value);
+    if (name === tables.pushKeys.name && entry.key === vapidEntry.key) pushKeys = entry.value;
     entries += 1;
     showProgress(`Verifying the file (entries so far: ${entries})`);
   });
   if (!isUpgradable(format) && oldTables.some(({ name }) => entriesByTable.has(name)))
     throw new Error(corruptMessage);
-  return { format, entries, entriesByTable, soulsText };
+  const souls = parseSouls(soulsText);
+  if (!souls.ok) throw new Error(`its souls are damaged (${souls.error})`);
+  if (pushKeys && !decodeJson(vapidEntry.schema, pushKeys))
+    throw new Error("its push keys are damaged");
+  return { format, entries, entriesByTable, souls: souls.value };
 }
 
 async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
@@ -393,18 +402,16 @@ function specOf({ table }: ExportedEntry) {
  *
  * @throws if that step would fail
  */
-async function prepareSoulsFile({ soulsText }: Summary, file: string | undefined) {
+async function prepareSoulsFile({ souls }: Summary, file: string | undefined) {
   if (file === undefined) return undefined;
-  const souls = parseSouls(soulsText);
-  if (!souls.ok) throw new Error(`its souls are damaged (${souls.error})`);
   const current = readSoulsFile(file);
   // Skip the write if nothing changes, because the file may be a read-only secret mount.
-  if (current.ok && formatSouls(current.value) === formatSouls(souls.value)) return undefined;
+  if (current.ok && formatSouls(current.value) === formatSouls(souls)) return undefined;
   await assertReplaceable(file).catch((error) => {
     throw new Error(`souls file ${file} cannot be written (${errorReason(error)})`);
   });
   return async (): Promise<void> => {
-    const written = await writeSoulsFile(file, souls.value, "replace");
+    const written = await writeSoulsFile(file, souls, "replace");
     if (!written.ok) throw new Error(written.error);
   };
 }

@@ -43,6 +43,7 @@ import {
   type WriteResult,
 } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
+import { readVapidKeys, vapidEntry } from "../store/vapid-keys.ts";
 import { type ApiCaller, type ApiHandlers, currentMonth, setAside } from "./handler.ts";
 import type { UnseenMail } from "./mail.ts";
 
@@ -298,7 +299,6 @@ export type PushResult =
       readonly retryAtMs?: number | undefined;
     };
 
-const keysSchema = v.object({ publicKey: v.string(), privateKey: v.string() });
 /**
  * The fallback for servers without a public URL, because push services require a contact (RFC 8292
  * §2.1).
@@ -397,13 +397,9 @@ function minuteOfDayOn({ timeZone, utcOffsetMin = 0 }: PushDevice, atMs: number)
  * Loads the VAPID key pair, and creates it on first use. If the keys change, each page resubscribes
  * at its next visit.
  */
-/** @throws {StoreError} also if the keys are damaged */
-export const readVapidKeys = async (store: Store) =>
-  decodeEntry(tables.pushKeys, keysSchema, await store.table(tables.pushKeys).get("vapid"));
-
-async function loadVapidKeys(store: Store): Promise<v.InferOutput<typeof keysSchema>> {
+async function loadVapidKeys(store: Store) {
   // An existing pair stays, so if several servers start together, the first write wins.
-  await store.table(tables.pushKeys).create("vapid", encodeJson(generateVAPIDKeys()));
+  await store.table(tables.pushKeys).create(vapidEntry.key, encodeJson(generateVAPIDKeys()));
   const keys = await readVapidKeys(store);
   if (keys === undefined) throw new StoreError("the keys for push notifications cannot be written");
   return keys;
