@@ -76,6 +76,7 @@ function createOldFolder(schema: number) {
     folder,
     write,
     run,
+    exec: (sql: string) => query((database) => database.exec(sql)),
     /** Returns the schema's version and all rows, with their checksums, as one text. */
     dump: () =>
       query((database) =>
@@ -152,6 +153,16 @@ const refusedStarts: readonly Refusal[] = [
   ["broker", async () => ["--plaza", `mqtt://127.0.0.1:${await busyPort()}`]],
   ["souls is damaged", withoutArguments((old) => old.garble("souls"))],
   ["push-keys is damaged", withoutArguments((old) => old.garble("push-keys"))],
+  // After a failed write, SQLite may or may not have rolled back its transaction.
+  ...["ABORT", "ROLLBACK"].map(
+    (effect): Refusal => [
+      "Free some space. The data is unchanged",
+      withoutArguments(({ exec }) =>
+        exec(`CREATE TRIGGER fill_disk BEFORE DELETE ON entries WHEN old.table_name = 'homes'
+          BEGIN SELECT RAISE(${effect}, 'database or disk is full'); END`),
+      ),
+    ],
+  ),
   [
     "another server",
     withoutArguments(async ({ folder }) => {

@@ -2,8 +2,8 @@
  * Runs reads and writes on a SQLite database, with group commit.
  *
  * - Writes wait for the next commit, which they share, and resolve when it is on the disk.
- * - A transaction begins and ends within one task, so a read never sees uncommitted data. It can
- *   see a commit that is still being flushed.
+ * - A transaction begins and ends within one task, so a read never sees uncommitted data, except
+ *   in `atomically`. It can see a commit that is still being flushed.
  * - SQLite's API is synchronous, so the write-ahead log is flushed in Node's thread pool instead,
  *   and the write lock is polled while another process holds it.
  * - Nothing waits for a reader, because a backup tool can hold its transaction indefinitely.
@@ -34,6 +34,7 @@ export interface SqliteConnection extends Pick<Store, "outage" | "scrub" | "comp
   write<Output>(change: () => Output, bytes?: number): Promise<Output>;
   /** Tests whether writes work, which ends an outage if they do. */
   probe(): Promise<void>;
+  atomically: NonNullable<Store["atomically"]>;
   /** Repeats a scrub that was deferred, if there is one. */
   resumeScrub(): Promise<void>;
 }
@@ -57,7 +58,7 @@ type Scrubbing =
 const maxWritesPerCommit = 256;
 const lockPollMs = 5;
 
-/** @param beforeWrite runs outside any transaction. If it throws, the write fails */
+/** @param beforeWrite runs before a write begins its transaction. If it throws, the write fails */
 export function createConnection(
   { clock, log }: Pick<ServerContext, "clock" | "log">,
   database: SqliteDatabase,
@@ -73,6 +74,8 @@ export function createConnection(
   let queuedBytes = 0;
   let health: Health = { state: "working" };
   let scrubbing: Scrubbing = { state: "done" };
+  /** Whether writes join the transaction of `atomically`. */
+  let isShared = false;
   let committing: Promise<void> | undefined;
   let rebuilding: Promise<void> | undefined;
   let closing: Promise<void> | undefined;
@@ -108,6 +111,7 @@ export function createConnection(
 
   /** Commits the writes together, and returns the functions that report their results. */
   function transact(writes: readonly PendingWrite[]): readonly (() => void)[] {
+    if (isShared) return writes.map((write) => write.apply());
     database.exec("BEGIN IMMEDIATE");
     try {
       const acknowledgements = writes.map((write) => write.apply());
@@ -121,6 +125,9 @@ export function createConnection(
   async function commit(writes: readonly PendingWrite[]): Promise<void> {
     try {
       assertIntact();
+      // SQLite rolls back by itself after some failures, and would then commit each statement.
+      if (isShared && !database.isTransaction)
+        throw new StoreError(health.reason ?? "a write has failed");
       beforeWrite();
       const acknowledgements = await whenUnlocked(() => transact(writes));
       await wal.flush();
@@ -162,6 +169,26 @@ export function createConnection(
       });
     } finally {
       queuedBytes -= bytes + bookkeepingBytes;
+    }
+  }
+
+  async function atomically<Output>(run: () => Promise<Output>): Promise<Output> {
+    try {
+      await whenUnlocked(() => {
+        database.exec("BEGIN IMMEDIATE");
+        isShared = true;
+      });
+      const output = await run().finally(() => committing);
+      database.exec("COMMIT");
+      isShared = false;
+      await wal.flush();
+      return output;
+    } catch (error) {
+      isShared = false;
+      if (database.isTransaction) database.exec("ROLLBACK");
+      // The uncommitted log may be what has filled the disk.
+      truncateWal();
+      throw error instanceof StoreError ? error : report(error);
     }
   }
 
@@ -217,6 +244,7 @@ export function createConnection(
       }
     },
     write,
+    atomically,
     async probe() {
       await write(() => writeSchemaVersion(database));
       if (health.state !== "unwritable") return;

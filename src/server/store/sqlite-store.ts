@@ -78,6 +78,7 @@ export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConne
     usage: () => collectUsage(tables),
     outage: connection.outage,
     probe: connection.probe,
+    atomically: connection.atomically,
     scrub: connection.scrub,
     compact: connection.compact,
     close() {

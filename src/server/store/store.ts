@@ -111,6 +111,13 @@ export interface Store {
    */
   probe?(): Promise<void>;
   /**
+   * Commits all writes to the store together when `run` resolves, or none if it rejects, in an adapter
+   * that has transactions. Meanwhile, reads see uncommitted data, and other processes cannot write.
+   *
+   * @throws {StoreError}
+   */
+  atomically?<Output>(run: () => Promise<Output>): Promise<Output>;
+  /**
    * Removes the bytes of deleted and replaced entries from the store's files, where the adapter
    * controls them. This is cheap, but can miss stale copies in unused space.
    *

@@ -152,3 +152,13 @@ test("old data that has lost its format version is upgraded too", async () => {
   await upgrade();
   expect(await contents()).toEqual(await upgraded());
 });
+
+test("without transactions, a failed upgrade says that the next start resumes it", async () => {
+  const { store, upgrade } = await createOldStore();
+  const faulty = withFaults(store);
+  const result = await faulty.during(
+    ({ method }) => (method === "delete" ? "before" : undefined),
+    () => upgrade(faulty),
+  );
+  expect(result).toEqual(err(expect.stringContaining("unfinished, and resumes at the next start")));
+});

@@ -4,7 +4,8 @@
  *
  * The upgrade marks the format as "upgrading", creates all rows, and only then deletes the old entries.
  * It never replaces a row. A run that finds some old entries deleted therefore finds all rows in place,
- * so the upgrade can be repeated after a crash, and several servers can run it at once.
+ * so the upgrade can be repeated after a crash, and several servers can run it at once. Where the store
+ * has transactions, all of this is one, so that a failure leaves data that the older version opens.
  */
 
 import * as v from "valibot";
@@ -15,6 +16,7 @@ import { keySchema, parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { dayMs } from "../../relay/base/limits.ts";
 import { limits } from "../base/limits.ts";
+import { onStoreError } from "./failures.ts";
 import {
   currentFormat,
   formatKey,
@@ -194,18 +196,31 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
   if (converter === undefined) return err(inUseError);
   // A start also lists tables, and must not be the first to notice that one is unreadable.
   for (const spec of Object.values(tables)) await store.table(spec).list("");
-  await store.probe?.();
 
-  const previous = format.value === undefined ? undefined : utf8(String(format.value));
-  const meta = store.table(tables.meta);
-  const marked = await compareAndSwap(meta, formatKey, previous, utf8("upgrading"));
-  if (marked === "exists") return upgradeFormat(deps);
-  if (marked === "stored") {
-    await converter.write(store);
-    await deleteOldEntries(store);
-    if ((await writeFormat(store, currentFormat)) === "stored") return ok(undefined);
-  }
-  return err("the data cannot be upgraded; the storage may be full");
+  const convert = async (): Promise<"converted" | "overtaken"> => {
+    await store.probe?.();
+    const previous = format.value === undefined ? undefined : utf8(String(format.value));
+    const meta = store.table(tables.meta);
+    const marked = await compareAndSwap(meta, formatKey, previous, utf8("upgrading"));
+    if (marked === "exists") return "overtaken";
+    if (marked === "stored") {
+      await converter.write(store);
+      await deleteOldEntries(store);
+      if ((await writeFormat(store, currentFormat)) === "stored") return "converted";
+    }
+    throw new StoreError("the storage may be full");
+  };
+  const outcome = await (store.atomically?.(convert) ?? convert()).catch(
+    onStoreError((error) => error),
+  );
+  if (outcome === "converted") return ok(undefined);
+  if (outcome === "overtaken") return upgradeFormat(deps);
+  const left = await readFormat(store);
+  const consequence =
+    left.ok && left.value === format.value && left.value !== "upgrading"
+      ? "The data is unchanged"
+      : "The upgrade is unfinished, and resumes at the next start. The older version cannot open the data";
+  return err(`the data cannot be upgraded: ${store.outage() ?? outcome.message}. ${consequence}`);
 }
 
 export const inUseError =

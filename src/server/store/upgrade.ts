@@ -43,31 +43,36 @@ export interface SchemaAccess {
  * @throws an error that `describeFailure` explains
  */
 export function openSchema(database: SqliteDatabase, file: string, log: Log): SchemaAccess {
-  let isOld = readSchemaVersion(database, file) < schemaVersion;
-  if (isOld) checkStructure(database);
+  let mayBeOld = true;
+  const isOld = (): boolean => {
+    if (!mayBeOld) return false;
+    const isStillOld = readSchemaVersion(database, file) < schemaVersion;
+    // An upgrade can be rolled back together with the transaction around it.
+    mayBeOld = isStillOld || database.isTransaction;
+    return isStillOld;
+  };
+  if (isOld()) checkStructure(database);
   return {
-    isOld: () => isOld,
-    isIntact: (row) => (isOld ? crc32(row.value) === row.checksum : isIntact(row)),
+    isOld,
+    isIntact: (row) => (isOld() ? crc32(row.value) === row.checksum : isIntact(row)),
     ensureCurrent() {
-      if (isOld) upgradeSchema(file, log);
-      isOld = false;
+      if (isOld()) upgradeSchema(database, file, log);
     },
   };
 }
 
 /**
- * Upgrades in one transaction. Each checksum is extended rather than recomputed, so a wrong one stays
- * wrong, and earlier damage stays detectable.
+ * Upgrades in one transaction, which is the open one if there is any. Each checksum is extended rather
+ * than recomputed, so a wrong one stays wrong, and earlier damage stays detectable.
  */
-function upgradeSchema(file: string, log: Log): void {
+function upgradeSchema(database: SqliteDatabase, file: string, log: Log): void {
   log({
     level: "warn",
     service: "store",
     text: `upgrading ${file}. This needs free space of its size, and can take minutes`,
   });
-  const database = openDatabase(file);
   try {
-    database.exec("BEGIN IMMEDIATE");
+    database.exec("SAVEPOINT upgrade");
     const next = database.prepare<Omit<EntryRow, "value">>(`
       SELECT id, table_name, key, written_ms, checksum FROM entries
       WHERE id > ? AND checksum BETWEEN 0 AND 0xffffffff ORDER BY id LIMIT 1
@@ -76,13 +81,11 @@ function upgradeSchema(file: string, log: Log): void {
     for (let row = next.get(0); row !== undefined; row = next.get(row.id))
       update.run(checksumOf(row, row.checksum), row.id);
     writeSchemaVersion(database);
-    database.exec("COMMIT");
+    database.exec("RELEASE upgrade");
   } catch (error) {
     if (database.isTransaction) database.exec("ROLLBACK");
     // The uncommitted log may be what has filled the disk.
     if (classifyFailure(error) !== "damaged") database.exec("PRAGMA wal_checkpoint(TRUNCATE)");
     throw error;
-  } finally {
-    database.close();
   }
 }
