@@ -179,6 +179,15 @@ const refusedCommands: readonly Refusal[] = [
   ["nothing is stored", () => ["inspect", "nobody"]],
   ["nothing was erased", () => ["erase", "bob"]],
   ["is a resident", () => ["erase", ...facts.residents.slice(0, 1), "--yes"]],
+  ...["erasures", "mail"].map(
+    (table): Refusal => [
+      `${table} is damaged`,
+      ({ exec }) => {
+        exec(`UPDATE entries SET checksum = checksum + 1 WHERE table_name = '${table}'`);
+        return ["sweep"];
+      },
+    ],
+  ),
   ["no such file", ({ folder }) => ["export", join(folder, "missing", "backup")]],
   [
     "invalid lines",

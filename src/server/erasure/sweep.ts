@@ -13,6 +13,7 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { limits } from "../base/limits.ts";
 import type { Leases } from "../cluster/leases.ts";
+import { isUpgradable, readFormat } from "../store/format.ts";
 import { decodeJson, encodeJson, type Store, StoreError, type Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import { orFailed, purgeEntry } from "./erase.ts";
@@ -63,8 +64,15 @@ const pacing = { sliceMs: 10, pauseFactor: 4, maxPauseMs: 2000 };
  *
  * @throws {StoreError}
  */
-export const sweepNow = (deps: SweepDeps): Promise<Result<void>> =>
-  sweep(deps, startAt(msOf(deps.clock.nowNs())), async () => {});
+export async function sweepNow(deps: SweepDeps): Promise<Result<void>> {
+  const { store, clock } = deps;
+  const format = await readFormat(store);
+  // The first write upgrades old data, so a damaged entry must stop the sweep before that.
+  if (format.ok && isUpgradable(format.value))
+    for (const spec of [tables.erasures, ...tablesWithRules.map(({ spec }) => spec)])
+      for await (const _ of store.table(spec).scan());
+  return sweep(deps, startAt(msOf(clock.nowNs())), async () => {});
+}
 
 /**
  * Runs a paced sweep if one is due and no other server is running it.
