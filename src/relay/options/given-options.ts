@@ -284,7 +284,7 @@ const expectedType = ({ schema, isList }: OptionRow): string => {
 export function quoted(text: string): string {
   const clean = text
     .replace(/[\p{C}\s]+/gu, " ")
-    .replace(/^([a-z]+:\/\/)?.*@/i, "$1")
+    .replace(/^([a-z]+:\/\/)?.+@/i, "$1…@")
     .replace(/(:\/\/[^:?]*)(\?|:(?!\d+(\/|$))).*/, "$1…");
   return JSON.stringify(clean.length > 80 ? `${clean.slice(0, 80)}…` : clean);
 }
