@@ -63,9 +63,13 @@ export function parseTarget(text: string): Result<string> {
   );
 }
 
-/** Matches a long run of base64, and text of about a key's length with a few other characters. */
+/**
+ * Matches a long run of base64, and text of about a key's length with a few other characters. Letters
+ * that are too few for a key are a name, also with a number after them.
+ */
 const isNearKey = (text: string): boolean =>
   /[A-Z]/.test(text) &&
+  !/^(?=.{1,41}$)[A-Za-z]+\d*$/.test(text) &&
   /^([A-Za-z\d+/]{32,}=*|[\w+/-]{32,}=+|(?=.{42,45}$)[\w+/.-]*[A-Za-z\d+/]{16}[\w+/.-]*)$/.test(
     text,
   );
@@ -77,8 +81,8 @@ const resemblances: readonly (readonly [form: RegExp, cause: string])[] = [
     "looks like a range of addresses, which must be in CIDR notation, such as 203.0.113.0/28",
   ],
   [
-    // An address that is cut short, has other separators, is one number, or has a wrong character.
-    /^(\d+\.[\d._-]*|\d+([._-]+\d+){3,}|\d{8,10}|0x[\da-f]{8}|\d+\..*\..*|.*\.\d+\.(.*\.)?\d+(\..*)?)$/i,
+    // An address that is cut short, has other separators, is hexadecimal, or has a wrong character.
+    /^(\d+\.[\d._-]*|\d+([._-]+\d+){3,}|0x[\da-f]{8}|\d+\..*\..*|.*\.\d+\.(.*\.)?\d+(\..*)?)$/i,
     "looks like an IP address, but is not a valid one",
   ],
   [
@@ -87,8 +91,9 @@ const resemblances: readonly (readonly [form: RegExp, cause: string])[] = [
   ],
 ];
 
+/** Digits of any script, such as full-width ones, count as digits. */
 const findResemblance = (name: string): string | undefined =>
-  resemblances.find(([form]) => form.test(name))?.[1];
+  resemblances.find(([form]) => form.test(name.replace(/(?!\d)\p{Nd}/gu, "0")))?.[1];
 
 function hintFor(text: string): string {
   if (/[\s,;]/.test(text)) return ". Give one entry, without spaces or separators";

@@ -46,6 +46,10 @@ test.for([
   ["203.0.113.1-203.0.113.9", "looks like a range of addresses"],
   ["203.0.113.256", "looks like an IP address"],
   ["203.0.113", "write name:203.0.113"],
+  ["２０３.０.１１３.５", "looks like an IP address"],
+  ["٢٠٣.٠.١١٣.٥", "looks like an IP address"],
+  ["@bob", '"@bob" is not a name'],
+  ["me:secret@bob", '"…@bob" is not a name'],
   ["10.x.x.x", "looks like an IP address"],
   ["::ffff:203.0.113.0/24", "all of ::/24, but may mean 203.0.113.0/24"],
   ["spam.example", "looks like a host name"],
@@ -72,13 +76,23 @@ test("an address or a key with a typo never passes as a name", () => {
   );
 });
 
-test.for(["Lisa", "3cpo", "007", "my_bot", "zoë", "Lisa.B", "r2.d2", "bot.2", "-troll", "李明"])(
-  "the line %s blocks that name",
-  async (name) => {
-    const list = unwrapOrThrow(await setUp(`${name}\n`).open());
-    expect([...list.naras()]).toEqual([name]);
-  },
-);
+test.for([
+  "Lisa",
+  "3cpo",
+  "007",
+  "my_bot",
+  "zoë",
+  "Lisa.B",
+  "r2.d2",
+  "bot.2",
+  "-troll",
+  "李明",
+  "20240101",
+  "ThisIsMyVeryLongCamelCaseNameForANara",
+])("the line %s blocks that name", async (name) => {
+  const list = unwrapOrThrow(await setUp(`${name}\n`).open());
+  expect([...list.naras()]).toEqual([name]);
+});
 
 test("a name that resembles nothing else means itself, with or without its prefix, in NFC or NFD", () => {
   const word = fc.string({ unit: fc.constantFrom(..."aZ07_-ëЖ李"), minLength: 1, maxLength: 31 });
