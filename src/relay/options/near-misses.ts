@@ -13,9 +13,12 @@ export function isOneTypoFrom(first: string, second: string): boolean {
   return isSwap || a.slice(1) === b || a === b.slice(1) || a.slice(1) === b.slice(1);
 }
 
-/** Returns whether the text is a word with which people switch something on or off. */
+/**
+ * Returns whether the text is a word with which people switch something on or off, also with the
+ * spaces, quotes or comment that a file of variables can leave around it.
+ */
 export const isSwitchWord = (text: string): boolean =>
-  /^([o0]f+|on|no|yes|true|false|0|1|none|null|nil|undefined|(dis|en)abled?|:?memory:?)[,;.]?$/i.test(
+  /^[\s"']*([o0]f+|on|no|yes|true|false|0|1|none|null|nil|undefined|(dis|en)abled?|:?memory:?)[,;.]?[\s"']*(\s#.*)?$/i.test(
     text,
   );
 

@@ -157,6 +157,12 @@ test('"data-dir": "Off" is refused with its line, and does not name a folder', (
   expect(errorOf(parse())).toMatch(/^"data-dir" in .* \(line 3\) .*"Off" looks like a keyword/);
 });
 
+test.for(["off ", " off", "'off'", "off # why"])("%j is refused even if it is a folder", (name) => {
+  const { parse, folder } = configFile({ "data-dir": name });
+  mkdirSync(join(folder, name));
+  expect(errorOf(parse())).toContain("looks like a keyword");
+});
+
 test("a keyword, URL or unexpanded path never passes as a path, in any option and source", () => {
   const names = Object.entries(optionTable).flatMap(([name, row]) =>
     "pathKind" in row && !("isList" in row) && name !== "config" ? name : [],
