@@ -109,7 +109,7 @@ function findPathError(
   // A PEM key, a URL or JSON may hold a secret, which an error about the file would print.
   if (/\n.|-----BEGIN|:\/\/|^\s*\{/s.test(text))
     return `${expected}, not a URL or a file's content`;
-  for (const path of pathsOf(row, text)) {
+  for (const path of entriesOf(row, text)) {
     if (path.trim() === "") return `${expected}, but its value is empty`;
     // A folder of this name proves nothing, because the same mistake may have created it.
     if (isSwitchWord(path)) {
@@ -138,8 +138,8 @@ const folderOf = (configFile = "."): string => dirname(configFile);
 const isOff = ({ allowsOff }: OptionRow, text: string): boolean =>
   allowsOff === true && text === "off";
 
-const pathsOf = ({ isList }: OptionRow, text: string): readonly string[] =>
-  isList ? text.split(",").flatMap((path) => path.trim() || []) : [text];
+const entriesOf = ({ isList }: OptionRow, text: string): readonly string[] =>
+  isList ? text.split(",").flatMap((entry) => entry.trim() || []) : [text];
 
 /** Parses the text of an option with its schema. */
 export const parseValue = (row: OptionRow, text: string) =>
@@ -148,7 +148,11 @@ export const parseValue = (row: OptionRow, text: string) =>
 /** Returns whether two texts are the same value of an option, such as `yes` and `true`. */
 function isSameValue(row: OptionRow, first: string, second: string): boolean {
   const [a, b] = [parseValue(row, first), parseValue(row, second)];
-  return first === second || (a.success && b.success && isDeepStrictEqual(a.output, b.output));
+  if (!a.success || !b.success) return first === second;
+  if (isDeepStrictEqual(a.output, b.output)) return true;
+  const setOf = (text: string) =>
+    new Set(entriesOf(row, text).map((entry) => parseValue(row, entry).output));
+  return row.isUnordered === true && isDeepStrictEqual(setOf(first), setOf(second));
 }
 
 function readArguments(
@@ -258,7 +262,7 @@ function readValue(
   if (error !== undefined) return err(error);
   if (row.pathKind === undefined || isOff(row, text)) return ok(text);
   return ok(
-    pathsOf(row, text)
+    entriesOf(row, text)
       .map((path) => resolve(folderOf(configFile), path))
       .join(","),
   );

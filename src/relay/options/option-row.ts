@@ -21,6 +21,8 @@ export interface OptionRow {
   readonly conflictsWith?: readonly string[];
   /** Whether the option can be repeated. Its values are then joined with commas. */
   readonly isList?: true;
+  /** Whether the order of its entries has no meaning. */
+  readonly isUnordered?: true;
   /** Whether its entries can be CIDR ranges, for which the log names the network. */
   readonly hasRanges?: true;
   /** What the value names, if it is a path. */

@@ -329,6 +329,20 @@ test("a repeated key is accepted if and only if its values mean the same", () =>
   );
 });
 
+test.for([
+  ["trust-proxy", "10.0.0.0/8", "::1", "accepted"],
+  ["allow-egress", "10.0.0.0/8", "10.1.0.0/16", "accepted"],
+  ["origin", "https://a.example", "https://b.example", "accepted"],
+  ["embed-on", "https://a.example", "https://b.example", "accepted"],
+  ["public-url", "https://a.example", "https://b.example", "another value"],
+  ["plaza", "mqtt://a", "mqtt://b", "another value"],
+])("a repeated %s may have another order only if that has no meaning", ([key, a, b, outcome]) => {
+  const repeat = (list: string) =>
+    errorOf(configFile(`{"${key}": ["${a}", "${b}"], "${key}": "${list}"}`).parse());
+  expect(repeat(`${b}, ${a}`)).toContain(outcome);
+  expect(repeat(`${b}, ${b}`)).toContain("another value");
+});
+
 test("an argument that is repeated with the same value causes no warning", () => {
   expect(parseOptions(["--port", "80", "--port", "80"], {})).toMatchObject({
     value: { warnings: [] },

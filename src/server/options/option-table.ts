@@ -101,6 +101,7 @@ export const optionTable = {
     value: "URL",
     defaultValue: "",
     isList: true,
+    isUnordered: true,
     help: "origins that may embed naras, comma-separated, such as https://blog.example, each with and without www; by default, any origin",
     schema: origins,
   },
