@@ -5,6 +5,12 @@ import { chromiumArgs } from "./tests/e2e/support/chromium-args.ts";
 import { setTestEnvironment } from "./tests/support/environment.ts";
 
 setTestEnvironment();
+// Greetings, habits and day headings depend on the local time, so every run starts at about noon.
+// The workers load this file again, and must keep the runner's zone.
+if (process.env.TEST_WORKER_INDEX === undefined) {
+  const hoursBehind = new Date().getUTCHours() - 12;
+  process.env.TZ = `Etc/GMT${hoursBehind < 0 ? "" : "+"}${hoursBehind}`;
+}
 
 /** Specs that take minutes or need other servers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";

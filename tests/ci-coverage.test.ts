@@ -67,6 +67,13 @@ beforeAll(async () => {
   filesInCi = (await Promise.all(commandsIn(read(".ci/run")).map(filesRunBy))).flat();
 });
 
+test("the workflow has a job for each suite", () => {
+  const [, suitesOfScript = ""] = /^all=\((.+)\)$/m.exec(read(".ci/run")) ?? [];
+  expect(read(".github/workflows/ci.yml")).toContain(
+    `suite: [${suitesOfScript.replaceAll(" ", ", ")}]`,
+  );
+});
+
 test("each promise of the threat model has a row", () => {
   const numbers = [...threatModel.matchAll(/^\*\*(\d+)\. /gm)].map(([, number]) => number);
   expect(numbers).not.toEqual([]);

@@ -17,16 +17,17 @@ jobs:
       matrix:
         # The oldest supported version, that of the image, and the newest one.
         node: [20, 24, 26]
+        suite: [quick, networks, server, browser, journeys]
     # On Debian, .ci/run and the tests install the browsers themselves.
     container: node:${{ matrix.node }}-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.suite }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: test-results-node-${{ matrix.node }}
+          name: test-results-${{ matrix.suite }}-node-${{ matrix.node }}
           path: test-results
 
   image:

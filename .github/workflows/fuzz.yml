@@ -33,6 +33,15 @@ jobs:
       # Five minutes for each listener, with a fresh seed. A failure prints the command that replays it.
       - run: FUZZ_SECONDS=300 npm run fuzz
 
+  seeds:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      # Other souls and generated cases than CI's. To repeat a failure, set the same variable.
+      - run: TEST_SEED=${{ github.run_number }} .ci/run quick networks
+
   churn:
     runs-on: ubuntu-latest
     container: node:24-bookworm
