@@ -179,9 +179,6 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
         },
         options,
       );
-      // Let the nara finish its work before time advances, unless verification itself needs virtual
-      // time.
-      if (verifyMs === 0) clock.beforeNext(() => nara.runtime.settled());
       if (!startsLater) nara.start();
       return nara;
     },

@@ -11,7 +11,6 @@ import { startWebsite, type Website } from "../support/website.ts";
 const server = serverForEachTest({ residents: 1 });
 let website: Website;
 let browser: Browser;
-let villages = 0;
 
 test.beforeAll(async ({ launchOptions }) => {
   website = await startWebsite();
@@ -25,7 +24,7 @@ test.afterAll(async () => {
 });
 
 function embed(attributes: string): void {
-  website.html = `<nara-embed village="v${villages++}" ${attributes}></nara-embed><script src="${server.url}/embed.js" async></script>`;
+  website.html = `<nara-embed village="blog" ${attributes}></nara-embed><script src="${server.url}/embed.js" async></script>`;
 }
 const iframeOn = (page: Page) => page.frameLocator("nara-embed iframe");
 const me = (page: Page) => iframeOn(page).locator("li.me");

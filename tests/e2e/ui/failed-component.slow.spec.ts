@@ -151,8 +151,6 @@ for (const [what, selector] of [
       };
     }, selector);
     await page.getByRole("link", { name: "Neighbours", exact: true }).click();
-    // Use the first notice, because visitors from earlier tests are in another list with its own
-    // notice.
     await expect(notice(page).first()).toBeVisible();
     await expect(page.locator("#page-title")).toHaveCount(what === "a row" ? 1 : 0);
     await page.evaluate(() => Reflect.deleteProperty(Element.prototype, "cloneNode"));

@@ -115,7 +115,11 @@ function writeFiles(folder: string, files: Readonly<Record<string, string>>): vo
 }
 
 test("the style check covers the project's files, but not those of the user or their editor", () => {
-  const cwd = copyToNewFolder("biome.json", "package.json", "tests/e2e/support/waiting-reads.grit");
+  const cwd = copyToNewFolder(
+    "biome.json",
+    "package.json",
+    ...(readFileSync("biome.json", "utf8").match(/[\w/-]+\.grit/g) ?? []),
+  );
   symlinkSync(resolve("node_modules"), join(cwd, "node_modules"));
   const check = () => spawnSync("node_modules/.bin/biome", ["check"], { cwd }).status;
   writeFiles(cwd, {
