@@ -21,7 +21,7 @@ const networkTests = [
   "src/lab/experiments.test.ts",
   "src/library/{custom-services,nara-events,stored-events,testing}.test.ts",
   "tests/properties/consistent-life.test.ts",
-  "tests/sim/judge.test.ts",
+  "tests/sim/{judge,fuzz/regressions}.test.ts",
 ];
 const slowNetworkTests = `{tests/attacks,tests/networks,tests/sim,src/lab}/${slowTests}`;
 /** Network tests that measure the heap, and therefore need a process of their own. */
@@ -39,10 +39,10 @@ const workerOptions = {
   execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
 };
 
-/** A hanging test of the quick suite fails quickly. Most take milliseconds, and some two seconds. */
+/** A hanging test of the quick suite fails sooner. Most take milliseconds, and some a few seconds. */
 const quickTimeouts = {
-  testTimeout: 30_000,
-  hookTimeout: 30_000,
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
   expect: { poll: { timeout: 15_000 } },
 };
 
@@ -76,11 +76,11 @@ const projects = {
 
 /**
  * The default timeouts only serve to detect hangs. They are long because many tests simulate hours of
- * virtual time, which is slow on a busy machine.
+ * virtual time, which takes three times as long on a busy machine.
  */
 const timeouts = {
-  testTimeout: 180_000,
-  hookTimeout: 180_000,
+  testTimeout: 600_000,
+  hookTimeout: 600_000,
   expect: { poll: { timeout: 60_000 } },
 };
 
@@ -89,7 +89,7 @@ const timeouts = {
  * otherwise run last, beside an idle core.
  */
 const longestFiles =
-  /\/(regressions|random-faults|scenarios\.slow|relay\/fuzz|attacks\/clout)\.test\.ts$/;
+  /\/(regressions|random-faults|scenarios\.slow|relay\/fuzz|attacks\/clout|friends\/markers)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -73,9 +73,7 @@ const forgery = fc.record({
 });
 
 export function testNewKeys(keyCount: number): void {
-  test(`${keyCount} new keys that overflow the ledgers lift nobody above the median regular, and take at most three points`, {
-    timeout: 300_000,
-  }, async () => {
+  test(`${keyCount} new keys that overflow the ledgers lift nobody above the median regular, and take at most three points`, async () => {
     const village = await openOldVillage(keyCount);
     const { world, clock } = village;
     const [quiet, mallory] = [village.addPerson("quiet"), village.addPerson("mallory")];

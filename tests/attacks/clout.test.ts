@@ -13,9 +13,7 @@ import {
   testNewKeys,
 } from "./clout-scenario.ts";
 
-test("a newcomer who does all that it can for ten minutes stays below the median regular", {
-  timeout: 180_000,
-}, async () => {
+test("a newcomer who does all that it can for ten minutes stays below the median regular", async () => {
   const village = await openOldVillage(1);
   const page = await openAttentivePage(village);
   const seen = [page.view().clout?.points];

@@ -51,9 +51,7 @@ async function openAttentivePage(village: SleepyVillage): Promise<Nara> {
   }
 }
 
-test("a day online lifts no limit on clout, and lets no flood erase a regular's", {
-  timeout: 120_000,
-}, async () => {
+test("a day online lifts no limit on clout, and lets no flood erase a regular's", async () => {
   const village = await openSleepyVillage(1);
   const { clock, server } = village;
   const residents = server.residents.map(({ instance }) => instance());

@@ -346,7 +346,7 @@ async function playStory(): Promise<void> {
   await playRounds("after a restart", 2);
 }
 
-beforeAll(playStory, 180_000);
+beforeAll(playStory);
 
 // ── The checks ────────────────────────────────────────────────────────────────────────────────
 

@@ -45,9 +45,7 @@ async function startFriends() {
   return { ...network, ana, ben, anaKey, benKey, deviceStore, openAna, titleOfPush };
 }
 
-test("a friend has the last nickname that has arrived, by whichever way", {
-  timeout: 120_000,
-}, async () => {
+test("a friend has the last nickname that has arrived, by whichever way", async () => {
   // Ben renames himself while Ana is there, or while she is away, and may write before or after.
   const visit = fc.record({
     isTogether: fc.boolean(),

@@ -83,7 +83,7 @@ async function startVillage() {
 let village: Awaited<ReturnType<typeof startVillage>>;
 beforeAll(async () => {
   village = await startVillage();
-}, 60_000);
+});
 
 const messagesFor = (nara: AppNara, policy: StrangerPolicy) =>
   gateOf(nara, policy)

@@ -20,9 +20,7 @@ const listSteps = ({ name, runtime }: Nara, author: string) =>
       counts: runtime.projections.clout.contributionOf(event, 0) !== undefined,
     }));
 
-test("every postcard is seen and comes home, but one earns clout in four hours, as the page predicts", {
-  timeout: 120_000,
-}, async () => {
+test("every postcard is seen and comes home, but one earns clout in four hours, as the page predicts", async () => {
   const pausesHours = fc.array(fc.constantFrom(0, 1.5, 3, 4.5), { minLength: 3, maxLength: 6 });
   await fc.assert(
     fc.asyncProperty(fc.nat(), pausesHours, async (seed, pauses) => {

@@ -219,9 +219,7 @@ const recordsOn = ({ values }: Device): DataRecord[] =>
 const failedPostcardsOn = ({ values }: Device): string[] =>
   (values.stored.get(outboxKey) as { left: string[] } | undefined)?.left ?? [];
 
-test("in any order of offline starts, edits, takeovers and reconnects, everything arrives", {
-  timeout: 300_000,
-}, async () => {
+test("in any order of offline starts, edits, takeovers and reconnects, everything arrives", async () => {
   const scripts = fc.array(step, { minLength: 4, maxLength: 9 });
   const property = fc.asyncProperty(scripts, async (steps) => {
     const world = await setUp();

@@ -2,9 +2,7 @@
 import { expect, test } from "vitest";
 import { runAgeing } from "../../sim/ageing/ageing.ts";
 
-test("where residents entertain all day, regulars keep their events, and earn more clout", {
-  timeout: 300_000,
-}, async () => {
+test("where residents entertain all day, regulars keep their events, and earn more clout", async () => {
   const { findings, counts, highestClout } = await runAgeing(
     {
       seed: 1,

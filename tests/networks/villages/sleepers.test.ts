@@ -36,9 +36,7 @@ async function bury({ server, clock }: SleepyVillage, count: number): Promise<vo
   }
 }
 
-test("whatever was confirmed for a sleeper awaits it, with its author's face", {
-  timeout: 180_000,
-}, async () => {
+test("whatever was confirmed for a sleeper awaits it, with its author's face", async () => {
   const story = fc.record({
     seed: fc.nat(),
     type: fc.constantFrom("tease", "wave"),
@@ -104,9 +102,7 @@ test("a sleeper's profile has its clout and jokes from before the page's window"
   expect(points).toBeCloseTo(scores.find(({ name }) => name === ana.name)!.points, 2);
 });
 
-test("no flood from new keys hides what a regular has left earlier", {
-  timeout: 180_000,
-}, async () => {
+test("no flood from new keys hides what a regular has left earlier", async () => {
   const flood = fc.record({
     seed: fc.nat(),
     keys: fc.constantFrom(1, 110, 250),

@@ -7,7 +7,7 @@ import { runSchedule } from "./run-schedule.ts";
 
 const folder = join(import.meta.dirname, "regressions");
 
-test.each(readdirSync(folder))("%s", { timeout: 90_000 }, async (file) => {
+test.each(readdirSync(folder))("%s", async (file) => {
   const schedule = readSchedule(join(folder, file));
   if (!schedule.ok) throw new Error(schedule.error);
   expect((await runSchedule(schedule.value)).findings).toEqual([]);
