@@ -32,7 +32,7 @@ export default defineConfig({
   // The built server needs no transformation (in-process-server.ts).
   build: { external: ["**/dist/**", "**/entries/**"] },
   outputDir: "test-results/e2e",
-  globalSetup: "./tests/e2e/support/build-if-needed.ts",
+  globalSetup: "./tests/support/global-setup.ts",
   projects: [
     { name: "smoke", testIgnore: slowFiles, grep: smokeTag, workers, timeout: 90_000 },
     { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag, workers },

@@ -13,7 +13,7 @@ setTestEnvironment();
 const slowTests = "**/*.slow.test.ts";
 
 /** Builds the server, for the projects whose tests start it. */
-const globalSetup = ["tests/e2e/support/build-if-needed.ts"];
+const globalSetup = ["tests/support/global-setup.ts"];
 
 /** Tests that simulate whole networks, in virtual time. */
 const networkTests = [

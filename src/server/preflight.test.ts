@@ -254,7 +254,7 @@ describe.for([1, 2])("with format 3 and schema %i", (schema) => {
         fc.pre(!args.at(-1)?.startsWith("-"));
         expect(await old.run(...args)).toEqual(await upgraded.run(...args));
       }),
-      { seed: 1, numRuns: 20 },
+      { numRuns: 20 },
     );
     expect(await exportEntries(old)).toEqual(await exportEntries(upgraded));
     expect(old.dump() === before).toBe(true);

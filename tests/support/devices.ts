@@ -25,6 +25,7 @@ import { createHostStorage } from "../../src/worker/storage/storage.ts";
 import { createProfile, hello } from "../../src/worker/testing/test-host.ts";
 import { realCrypto, seedOf } from "./network.ts";
 import type { startPostNetwork } from "./post-network.ts";
+import { nextFingerprint } from "./seeds/seeded-process.ts";
 
 type PostNetwork = Awaited<ReturnType<typeof startPostNetwork>>;
 export type Device = ReturnType<ReturnType<typeof createDevices>["add"]>;
@@ -131,7 +132,7 @@ export function createDevices(network: PostNetwork, name: string) {
       {
         ...profile,
         ...network.createPorts(device),
-        mint: () => mintIdentity(crypto.getRandomValues(new Uint8Array(32))),
+        mint: () => mintIdentity(nextFingerprint()),
         storage,
         store: createSoulStore(storage),
         loadRuntime: async () => createHostRuntime(naraFactory),

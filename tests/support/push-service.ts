@@ -2,15 +2,16 @@
  * A fake Web Push service. It decrypts messages as a browser does, independently of the server's
  * push library.
  */
-import { createDecipheriv, createECDH, hkdfSync, randomBytes } from "node:crypto";
+import { createDecipheriv, createECDH, hkdfSync } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
+import { seededBytes } from "./seeds/seeded-process.ts";
 
 export async function startPushService() {
   const browserKeys = createECDH("prime256v1");
-  const [publicKey, auth] = [browserKeys.generateKeys(), randomBytes(16)];
+  const [publicKey, auth] = [browserKeys.generateKeys(), seededBytes(16)];
   const derive = (secret: Uint8Array, salt: Uint8Array, info: string | Buffer, bytes: number) =>
     Buffer.from(hkdfSync("sha256", secret, salt, info, bytes));
 

@@ -1,4 +1,5 @@
 import { assert, describe, expect, test } from "vitest";
+import { nextFingerprint } from "../../../tests/support/seeds/seeded-process.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
@@ -35,7 +36,7 @@ function setUp({ isRuntimeBlocked = false } = {}) {
     store: createSoulStore(storage),
     cookie: { ...profile.cookie },
     random: createSeededRandom(1),
-    mint: () => mintIdentity(crypto.getRandomValues(new Uint8Array(32))),
+    mint: () => mintIdentity(nextFingerprint()),
     log: ({ text }: { text: string }) => void errors.push(text),
     async loadRuntime() {
       if (isRuntimeBlocked) await unblocked;

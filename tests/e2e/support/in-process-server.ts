@@ -4,7 +4,6 @@
  */
 import { test } from "@playwright/test";
 import type * as Library from "../../../src/library/server.ts";
-import { forgetSouls } from "../../support/seeds/seeded-process.ts";
 import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 
 export interface InProcessServer extends Library.NaraServer {
@@ -37,7 +36,6 @@ export async function startInProcess(options: Library.NaraServerOptions): Promis
 export function serverForEachTest(options: Library.NaraServerOptions = {}): InProcessServer {
   const server = {} as InProcessServer;
   test.beforeEach(async () => {
-    forgetSouls();
     Object.assign(server, await startInProcess(options));
   });
   test.afterEach(() => server.stop());

@@ -1,11 +1,9 @@
 import { test as base } from "@playwright/test";
-import { forgetSouls, runSeed, seedProcess } from "../../support/seeds/seeded-process.ts";
+import { runSeed, seedProcess } from "../../support/seeds/seeded-process.ts";
 import { seedPagesOf } from "./seeded-pages.ts";
 
 /** Playwright's `test`, in which the title of a test determines the souls of all its naras. */
-export const seededTest = base.extend<{ seed: undefined }, { lastTest: { file?: string } }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern.
-  lastTest: [({}, use) => use({}), { scope: "worker" }],
+export const seededTest = base.extend<{ seed: undefined }>({
   playwright: [
     async ({ playwright }, use) => {
       seedPagesOf(playwright.chromium);
@@ -15,9 +13,7 @@ export const seededTest = base.extend<{ seed: undefined }, { lastTest: { file?: 
     { scope: "worker" },
   ],
   seed: [
-    async ({ lastTest }, use, { file, titlePath }) => {
-      if (lastTest.file !== file) forgetSouls();
-      lastTest.file = file;
+    async ({ playwright: _ }, use, { titlePath }) => {
       seedProcess(`${runSeed} ${titlePath.join(" ")}`);
       await use(undefined);
       seedProcess(`${runSeed} beforeAll`);

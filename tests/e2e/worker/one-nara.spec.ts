@@ -1,5 +1,5 @@
 import { expect } from "@playwright/test";
-import { forgetSouls, seedProcess } from "../../support/seeds/seeded-process.ts";
+import { seedProcess } from "../../support/seeds/seeded-process.ts";
 import { startBroker, type TestBroker } from "../support/broker.ts";
 import { naraNameOn, neighbourNamed, visit } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
@@ -104,7 +104,6 @@ test("a nara reconnects when the broker comes back", async ({ page }) => {
 
 test("the seed of a test determines the soul of its page", async ({ browser }) => {
   const nameWith = async (seed: string): Promise<string> => {
-    forgetSouls();
     seedProcess(seed);
     await using page = await browser.newPage();
     return await visit(page, server.url);

@@ -3,7 +3,7 @@
  * push service receives.
  */
 
-import { createECDH, randomBytes } from "node:crypto";
+import { createECDH } from "node:crypto";
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
@@ -21,10 +21,11 @@ import { encodeJson } from "../../../src/server/store/store.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 
 const keys = {
   p256dh: createECDH("prime256v1").generateKeys("base64url"),
-  auth: randomBytes(16).toString("base64url"),
+  auth: seededBytes(16).toString("base64url"),
 };
 const device = (name: string) => ({
   subscription: { endpoint: `https://push.example/${name}`, keys },

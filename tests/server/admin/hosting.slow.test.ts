@@ -4,12 +4,12 @@
  */
 
 import { execFileSync } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import { chmodSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { heyThereTopic } from "../../../src/nara/events/presence.ts";
 import { bindSoul, formatSoul } from "../../../src/nara/identity/soul.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import {
   filesIn,
   foldersForFile,
@@ -34,7 +34,7 @@ const newFolder = foldersForFile();
 const village = "/mqtt/blog.example";
 const defaultFolder = { without: ["--data-dir"] };
 const soon = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 25 });
-const newRendezvousPath = (): string => `/rendezvous/${randomBytes(32).toString("hex")}`;
+const newRendezvousPath = (): string => `/rendezvous/${seededBytes(32).toString("hex")}`;
 const soulOf = (name: string): string => formatSoul(bindSoul(new Uint8Array(32).fill(1), name));
 
 async function relayForTest(line: string, overrides: StartOptions = {}) {

@@ -1,13 +1,13 @@
 /** Helpers that send requests to the server API, over a real tunnel or an in-memory connection. */
 
-import { randomBytes } from "node:crypto";
 import { type ApiParams, isUnreadable, type ServerApi } from "../../../src/app/base/server-api.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { keyOf } from "./relay.ts";
 
 type Mail = ApiParams<"mail.send">["mails"][number];
 
-export const newId = (): string => randomBytes(16).toString("hex");
+export const newId = (): string => seededBytes(16).toString("hex");
 
 export const allowSenders = (server: ServerApi, ...names: string[]) =>
   server.request("mailbox.update", { senders: names.map(keyOf), muted: [], tickets: [] });

@@ -3,13 +3,13 @@
  * rendezvous.
  */
 
-import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { readBuildMarker } from "../../../src/shared/build-marker.ts";
 import { embedPathOf, shortKeyOf } from "../../../src/shared/embed-paths.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { nowNs, residentsOf, serverForFile, signerNamed } from "../support/fixtures.ts";
 import { joinPlaza } from "../support/plaza-client.ts";
 import { buildFolder } from "../support/server.ts";
@@ -354,10 +354,10 @@ test("the news stream of an embedded nara tells any website when it goes online 
   news.close();
 });
 
-const newRendezvousPath = (): string => `/rendezvous/${randomBytes(32).toString("hex")}`;
+const newRendezvousPath = (): string => `/rendezvous/${seededBytes(32).toString("hex")}`;
 
 test("a wrapped soul can be fetched once, by a script but not by a link", async () => {
-  const [rendezvous, body] = [newRendezvousPath(), randomBytes(200)];
+  const [rendezvous, body] = [newRendezvousPath(), seededBytes(200)];
   expect(await statusAt(server, rendezvous)).toBe(204);
   expect(await statusAt(server, rendezvous, { method: "PUT", body })).toBe(201);
   expect(await statusAt(server, rendezvous, { method: "PUT", body: "another" })).toBe(409);

@@ -2,7 +2,7 @@
  * Injects store failures into a whole server: its startup, handshake, routes and background work.
  * The server runs in this process, so an unhandled rejection fails the test run.
  */
-import { randomBytes } from "node:crypto";
+
 import { expect, onTestFinished, test } from "vitest";
 import { err } from "../../../src/nara/base/result.ts";
 import { sha256Hex } from "../../../src/nara/codec/sha256.ts";
@@ -21,6 +21,7 @@ import {
   outage,
   withFaults,
 } from "../../support/faulty-store.ts";
+import { seededBytes } from "../../support/seeds/seeded-process.ts";
 import { append, newId, readSegments } from "../support/api.ts";
 import { foldersForFile, residentsOf } from "../support/fixtures.ts";
 import { inProcessOn } from "../support/in-process.ts";
@@ -30,7 +31,7 @@ import { runServer } from "../support/server.ts";
 /** The folder stays empty, but without one the residents would not persist their state. */
 const dataDir = foldersForFile()();
 const villagePreference = { village: 0, near: "" };
-const newHash = (): string => randomBytes(32).toString("hex");
+const newHash = (): string => seededBytes(32).toString("hex");
 
 /** Creates a store that outlives the servers that are started on it. */
 function createHost() {

@@ -2,7 +2,7 @@
  * The source of every new soul in the tests.
  *
  * 1. A soul depends only on a seed, and on how many souls were drawn from that seed before.
- * 2. No two naras share the words of their names, because a page would then add their numbers. Each
+ * 2. No two naras of a test share the words of their names, because a page would then add their numbers. Each
  *    group has its own words, and a source skips those that it has recently used.
  */
 import { createCipheriv, createHash } from "node:crypto";
@@ -27,13 +27,10 @@ export function createByteStream(seed: string): (length: number) => Buffer<Array
   return (length) => cipher.update(Buffer.alloc(length));
 }
 
-/**
- * Returns a function that draws the fingerprint of a new soul.
- *
- * @param usedPairs the words that earlier naras have, oldest first. Sources whose naras can meet
- *   share this set.
- */
-export function createSoulSource(seed: string, group: SoulGroup, usedPairs: Set<string>) {
+/** Returns a function that draws the fingerprint of a new soul. */
+export function createSoulSource(seed: string, group: SoulGroup): () => Uint8Array {
+  /** Oldest first. */
+  const usedPairs = new Set<string>();
   const nextBytes = createByteStream(`${seed} ${group}`);
   const ownAdjectives = new Set<string | undefined>(
     adjectives.filter((_, index) => groups[index % groups.length] === group),

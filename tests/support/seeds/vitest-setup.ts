@@ -1,12 +1,16 @@
 /** Seeds each file and each test of Vitest, and the cases that fast-check generates. */
 import { basename } from "node:path";
 import fc from "fast-check";
-import { beforeEach, expect } from "vitest";
-import { forgetSouls, runSeed, seedProcess } from "./seeded-process.ts";
+import { aroundEach, expect } from "vitest";
+import { runSeed, runSeeded, seedProcess } from "./seeded-process.ts";
 
-const file = basename(expect.getState().testPath ?? "");
+const fileSeed = `${runSeed} ${basename(expect.getState().testPath ?? "")}`;
 
 fc.configureGlobal({ seed: runSeed });
-forgetSouls();
-seedProcess(`${runSeed} ${file}`);
-beforeEach(({ task }) => seedProcess(`${runSeed} ${file} ${task.fullTestName}`));
+seedProcess(fileSeed);
+aroundEach((runTest, { task }) => {
+  const seed = `${fileSeed} ${task.fullTestName}`;
+  if (task.concurrent) return runSeeded(seed, runTest);
+  seedProcess(seed);
+  return runTest();
+});
