@@ -19,7 +19,10 @@ export function checkVersion(
 ): string | undefined {
   // Without a subprotocol, the client is no nara. The page probes for proxies in this way.
   if (headers["sec-websocket-protocol"] === undefined) return undefined;
-  const nara = Number(new URLSearchParams(url.split("?")[1]).get(versionParameter));
+  // Every nara sends a query, so a proxy has dropped it. The challenge states the version too.
+  const [, query] = url.split("?");
+  if (!query) return undefined;
+  const nara = Number(new URLSearchParams(query).get(versionParameter));
   const reason = findVersionMismatch({ nara, server: tunnelVersion });
   if (reason === undefined) return undefined;
   // `warn` drops repetitions, so each text is the same for all attempts and all readers of a site.

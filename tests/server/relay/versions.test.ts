@@ -8,6 +8,7 @@ import { inProcess } from "../support/in-process.ts";
 import { openWebSocket } from "../support/plaza-client.ts";
 
 const website = "https://blog.example";
+const unversioned = "host=nara.example";
 const upgradeLibrary = /Upgrade the nara-tab library.*copy of browser\.js$/;
 const upgradeServer = /server is older\. Upgrade it.*copy of browser\.js$/;
 const servers = {
@@ -33,7 +34,7 @@ describe.for(Object.entries(servers))("the %s", ([, server]) => {
   const refusal = (remedy: RegExp) => ({ code: 1008, reason: expect.stringMatching(remedy) });
 
   test.for([
-    ["states no version", "", upgradeLibrary, "127.0.0.2"],
+    ["states no version", unversioned, upgradeLibrary, "127.0.0.2"],
     ["is older", `version=${tunnelVersion - 1}`, upgradeLibrary, "127.0.0.3"],
     ["is newer", `version=${tunnelVersion + 1}`, upgradeServer, "127.0.0.4"],
     ["states nonsense", "version=%0Anonsense", upgradeLibrary, "127.0.0.5"],
@@ -42,15 +43,24 @@ describe.for(Object.entries(servers))("the %s", ([, server]) => {
     await expectOneLine(from, remedy);
   });
 
+  test("blames no version if a proxy has dropped the query, and sends the challenge", async () => {
+    expect(await dial("", "127.0.0.9")).toMatchObject({ versions: [tunnelVersion] });
+    expect(loggedAbout("127.0.0.9")).toEqual([]);
+  });
+
   test("names an outdated website once, however many readers it has", async () => {
-    expect(await dial("", "127.0.0.6", website)).toEqual(refusal(upgradeLibrary));
-    expect(await dial("", "127.0.0.7", `${website}/other`)).toEqual(refusal(upgradeLibrary));
+    expect(await dial(unversioned, "127.0.0.6", website)).toEqual(refusal(upgradeLibrary));
+    expect(await dial(unversioned, "127.0.0.7", `${website}/other`)).toEqual(
+      refusal(upgradeLibrary),
+    );
     await expectOneLine(website, upgradeLibrary);
     expect(server.stderr()).not.toContain("/other");
   });
 
   test("sends its own outdated page the challenge, from which that learns to update itself", async () => {
-    expect(await dial("", "127.0.0.8", server.url)).toMatchObject({ versions: [tunnelVersion] });
+    expect(await dial(unversioned, "127.0.0.8", server.url)).toMatchObject({
+      versions: [tunnelVersion],
+    });
     await expectOneLine("own address", upgradeLibrary);
   });
 });
