@@ -1,8 +1,8 @@
 /**
  * Defers the upgrade of old data until its first change, because an upgrade cannot be undone.
  *
- * Until then, reads get the converted entries from memory. A command therefore needs no care of its
- * own: if it only reads, or refuses before it writes, the older version can still open the data.
+ * Until then, reads get the converted entries from memory. If a command only reads, or refuses before
+ * it writes, the older version can still open the data. So do any read that may fail before the first write.
  */
 
 import { isDeepStrictEqual } from "node:util";

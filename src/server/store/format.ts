@@ -62,17 +62,17 @@ export function validateFormat(
     : `${subject} was written by an older version of nara-tab: ${formats}`;
 }
 
-/** Like `readFormat`, but also returns an error if this release cannot use the format. */
+/**
+ * Like `readFormat`, but also returns an error if this release cannot use the format. Call it before
+ * any other table is opened, because opening a table deletes its expired entries.
+ */
 export async function readUsableFormat(store: Pick<Store, "table">): ReturnType<typeof readFormat> {
   const format = await readFormat(store);
   const error = format.ok ? validateFormat(format.value) : undefined;
   return error === undefined ? format : err(error);
 }
 
-/**
- * Checks that this release can use the data, and writes the format version if it is missing. Call it
- * before any other table is opened, because opening a table deletes its expired entries.
- */
+/** Checks that this release can use the data, and writes the format version if it is missing. */
 export async function ensureFormat(store: Store): Promise<Result<void>> {
   const format = await readUsableFormat(store);
   if (!format.ok) return format;
