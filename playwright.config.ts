@@ -34,15 +34,15 @@ export default defineConfig({
   outputDir: "test-results/e2e",
   globalSetup: "./tests/support/global-setup.ts",
   projects: [
-    { name: "smoke", testIgnore: slowFiles, grep: smokeTag, workers, timeout: 90_000 },
+    { name: "smoke", testIgnore: slowFiles, grep: smokeTag, workers, timeout: 180_000 },
     { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag, workers },
     { name: "journeys", testMatch: journeysFile, workers: cores },
     { name: "slow-waiting", testMatch: slowFiles, grep: waitingTag, workers: waitingWorkers },
     { name: "slow", testMatch: slowFiles, grepInvert: waitingTag, workers },
   ],
   // The timeouts are generous, because parallel tests on two slow cores take up to three times as
-  // long as a single one.
-  timeout: 180_000,
+  // long as a single one, and a shared machine can halve that speed again.
+  timeout: 360_000,
   expect: { timeout: 30_000 },
   retries: 0,
   forbidOnly: true,

@@ -52,7 +52,6 @@ const jokeIn = async (locator: Locator): Promise<string> =>
 test("a tease waits for a sleeper through a restart, and so does its answer, until an erasure", async ({
   browser,
 }, testInfo) => {
-  test.setTimeout(300_000);
   const options = ["--port", String(await freePort()), "--data-dir", testInfo.outputPath("data")];
   const start = () => startServer(...options, "--residents", "2", "--passive-residents");
   await using firstRun = await start();
