@@ -24,7 +24,6 @@ for (const [engineName, startEngine] of Object.entries({
   WebKit: startWebKit,
 })) {
   test(`letters, dreams, linking and sync work in ${engineName}`, async ({ launchOptions }) => {
-    test.setTimeout(360_000);
     const server = await startServer("--residents", "1", "--passive-residents");
     const engine = await startEngine("reduce");
     const chromium = await startChromium(launchOptions, "reduce");

@@ -60,8 +60,6 @@ async function importAll(page: Page, dump: string, length: number): Promise<void
 test("all 20 000 events can be scrolled through without long tasks, and the keyboard jumps to either end", async ({
   page,
 }) => {
-  // The test renders hundreds of frames, which takes two minutes on two slow cores.
-  test.setTimeout(360_000);
   await visitAfterBirth(page, server.url);
   await importAll(page, createListedDump(largeCount, Date.now()), largeCount);
   await openView(page, "/network");

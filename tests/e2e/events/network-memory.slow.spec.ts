@@ -52,7 +52,6 @@ test("shrinking the ledger shows what was forgotten", async ({ page }) => {
 test("a selected nara's life shows its evidence, and ignores untrusted reports", async ({
   page,
 }) => {
-  test.setTimeout(180_000);
   const memory = page.getByRole("region", { name: "Memory" });
   await expect(memory).toContainText(/recovered .* from 1 neighbour/, { timeout: 120_000 });
   await openView(page, `/network?nara=${neighbour}`);

@@ -75,7 +75,6 @@ const allFiles = (): string =>
 test("two users become friends, write across a server restart, play, and keep their letters on new devices", async ({
   browser,
 }, info) => {
-  test.setTimeout(360_000);
   const [asAna, asBen] = [createUser(browser), createUser(browser)];
   const screenshot = (page: Page, name: string) =>
     page.screenshot({ path: info.outputPath(`${name}.png`) });

@@ -52,7 +52,6 @@ const zines = async (page: Page, direction: "sent" | "received"): Promise<number
 test("two pages and three residents exchange zines, postcards and teases, and a third page fetches missed events", {
   tag: "@waiting",
 }, async ({ browser }) => {
-  test.setTimeout(300_000);
   const [me, you] = ["guest-1", "guest-2"];
   const [here, there] = [await openNara(browser, me), await openNara(browser, you)];
   for (const name of [me, you]) await meshIsJoined(server.url, plaza.messages, name);

@@ -18,9 +18,6 @@ import { allOf } from "../support/waiting-reads.ts";
 
 const server = serverForEachTest({ residents: 3, passiveResidents: true });
 
-/** The timeout is long, because each test runs axe up to fifty times. */
-test.describe.configure({ timeout: 240_000 });
-
 const sheet = (page: Page): Locator => page.getByRole("dialog");
 
 /** Opens a sheet (a view in a dialog), waits until it contains `text`, and checks it with axe. */

@@ -51,7 +51,6 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   page: phone,
   browser,
 }) => {
-  test.setTimeout(300_000);
   const [laptop, friend] = [await browser.newPage(), await browser.newPage()];
   const ana = await visitAfterBirth(phone, url);
   const ben = await visitAfterBirth(friend, url);
@@ -283,7 +282,6 @@ test("a fresh device offers one action for a link, a backup or a soul, and confi
   page,
   browser,
 }) => {
-  test.setTimeout(240_000);
   const name = await visitWithCookie(page, url);
   await openSetting(page, "Recovery");
   await button(page, "Show recovery link").click();

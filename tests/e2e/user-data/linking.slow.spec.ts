@@ -38,8 +38,6 @@ test.afterEach(async () => {
 });
 
 test("either device can show the code, and the nara stays online", async ({ page: laptop }) => {
-  // The timeout is long, because the test starts two browsers.
-  test.setTimeout(360_000);
   const name = await visitAfterBirth(laptop, server.url);
   await expect(neighbours(laptop)).toHaveCount(1);
   await expect.poll(() => lifeOf(name)).toMatchObject({ online: "ONLINE", restarts: 0 });

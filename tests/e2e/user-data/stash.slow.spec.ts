@@ -57,7 +57,6 @@ const confidants = (notebook: Locator): Locator =>
   notebook.getByRole("list", { name: "Confidants" }).getByRole("listitem");
 
 test("a soul that is imported in another browser recovers its note", async ({ browser }) => {
-  test.setTimeout(300_000);
   const first = await profileIn(browser);
   await expect(neighbours(first.page)).toHaveCount(3, { timeout: recoveryMs });
 
