@@ -118,7 +118,7 @@ test("the style check covers the project's files, but not those of the user or t
   const cwd = copyToNewFolder(
     "biome.json",
     "package.json",
-    ...(readFileSync("biome.json", "utf8").match(/[\w/-]+\.grit/g) ?? []),
+    ...(readFileSync("biome.json", "utf8").match(/[\w./-]+\.grit/g) ?? []),
   );
   symlinkSync(resolve("node_modules"), join(cwd, "node_modules"));
   const check = () => spawnSync("node_modules/.bin/biome", ["check"], { cwd }).status;

@@ -8,7 +8,7 @@ import { inProcess } from "../support/in-process.ts";
 import { openWebSocket } from "../support/plaza-client.ts";
 
 const website = "https://blog.example";
-const unversioned = "host=nara.example";
+const unversioned = "host=127.0.0.1";
 const upgradeLibrary = /Upgrade the nara-tab library.*copy of browser\.js$/;
 const upgradeServer = /server is older\. Upgrade it.*copy of browser\.js$/;
 const servers = {

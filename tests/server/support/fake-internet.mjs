@@ -124,12 +124,13 @@ function fakeInterfaces() {
   // The fake interfaces cannot be bound, so a public listener gets a free loopback port instead.
   Server.prototype.listen = new Proxy(Server.prototype.listen, {
     apply(listen, server, parameters) {
-      const [wanted, host] = parameters;
-      if (typeof host === "string" && !isLoopback(host)) {
-        record(`listen ${host} ${wanted}`);
-        parameters.splice(0, 2, 0, "127.0.0.1");
-      }
-      return Reflect.apply(listen, server, parameters);
+      const [first, second] = parameters;
+      const options = typeof first === "object" ? first : optionsOf(first, second);
+      if (options.host === undefined || isLoopback(options.host))
+        return Reflect.apply(listen, server, parameters);
+      record(`listen ${options.host} ${options.port}`);
+      const listener = parameters.find((parameter) => typeof parameter === "function");
+      return Reflect.apply(listen, server, [{ ...options, host: "127.0.0.1", port: 0 }, listener]);
     },
   });
 }
