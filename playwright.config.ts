@@ -11,6 +11,8 @@ if (process.env.TEST_WORKER_INDEX === undefined) {
   const hoursBehind = new Date().getUTCHours() - 12;
   process.env.TZ = `Etc/GMT${hoursBehind < 0 ? "" : "+"}${hoursBehind}`;
 }
+// Workers have `FORCE_COLOR`. With both variables, Node adds a warning to each program's output.
+if (process.env.FORCE_COLOR !== undefined) delete process.env.NO_COLOR;
 
 /** Specs that take minutes or need other servers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";
