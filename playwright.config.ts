@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { defineConfig } from "@playwright/test";
-import { ensureChromium } from "./tests/e2e/support/chromium.ts";
+import { ensureChromium, ensureHeadlessShell } from "./tests/e2e/support/chromium.ts";
 import { chromiumArgs } from "./tests/e2e/support/chromium-args.ts";
 import { setTestEnvironment } from "./tests/support/environment.ts";
 
@@ -29,6 +29,10 @@ const workers = cores + 1;
 /** The waiting tests start first, and run beside the others on these additional workers. */
 const waitingWorkers = Math.ceil(cores / 2);
 
+const args = chromiumArgs("denied");
+/** A test that needs all of Chromium passes `ensureChromium()` as its `executablePath`. */
+const inShell = { workers, use: { launchOptions: { executablePath: ensureHeadlessShell(), args } } };
+
 export default defineConfig({
   testDir: "tests/e2e",
   // The built server needs no transformation (in-process-server.ts).
@@ -36,8 +40,8 @@ export default defineConfig({
   outputDir: "test-results/e2e",
   globalSetup: "./tests/support/global-setup.ts",
   projects: [
-    { name: "smoke", testIgnore: slowFiles, grep: smokeTag, workers, timeout: 180_000 },
-    { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag, workers },
+    { name: "smoke", testIgnore: slowFiles, grep: smokeTag, timeout: 180_000, ...inShell },
+    { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag, ...inShell },
     { name: "journeys", testMatch: journeysFile, workers: cores },
     { name: "slow-waiting", testMatch: slowFiles, grep: waitingTag, workers: waitingWorkers },
     { name: "slow", testMatch: slowFiles, grepInvert: waitingTag, workers },
@@ -53,10 +57,7 @@ export default defineConfig({
   reporter: "list",
   use: {
     browserName: "chromium",
-    launchOptions: {
-      executablePath: ensureChromium(),
-      args: chromiumArgs("denied"),
-    },
+    launchOptions: { executablePath: ensureChromium(), args },
     // Each test has a fresh browser profile, in which a service worker would precache the whole app
     // again.
     serviceWorkers: "block",

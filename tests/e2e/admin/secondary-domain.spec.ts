@@ -1,4 +1,5 @@
 /** A server with two public domains (docs/explanation/user-data.md, "Several domains"). */
+import { ensureChromium } from "../support/chromium.ts";
 import { expect, type Page } from "@playwright/test";
 import { freePort } from "../../support/free-ports.ts";
 import {
@@ -29,6 +30,7 @@ test("a user takes their nara to the main domain, where their passkey does not c
   server = await startServer("--residents", "0", "--port", port, "--public-url", urls);
   await using browser = await playwright.chromium.launch({
     ...launchOptions,
+    executablePath: ensureChromium(),
     args: [
       ...(launchOptions.args ?? []),
       "--host-resolver-rules=MAP *.test 127.0.0.1",

@@ -7,8 +7,10 @@ import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
 import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { test } from "../support/test.ts";
+import { inFullChromium, test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
+
+test.use(inFullChromium);
 
 const server = serverForEachTest({ residents: 1 });
 let website: Website;

@@ -5,8 +5,10 @@ import { chromiumArgs } from "../support/chromium-args.ts";
 import { openSetting } from "../support/devices.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
 import { expectOwnName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
-import { test } from "../support/test.ts";
+import { inFullChromium, test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
+
+test.use(inFullChromium);
 
 const server = serverForEachTest({ residents: 1 });
 let website: Website;

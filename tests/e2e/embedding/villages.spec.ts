@@ -5,8 +5,10 @@
 import { expect } from "@playwright/test";
 import { serverForEachTest } from "../support/in-process-server.ts";
 import { shortName } from "../support/nara-page.ts";
-import { test } from "../support/test.ts";
+import { inFullChromium, test } from "../support/test.ts";
 import { startWebsite } from "../support/website.ts";
+
+test.use(inFullChromium);
 
 const server = serverForEachTest({ residents: 1 });
 

@@ -3,7 +3,7 @@ import { execSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { chromium } from "@playwright/test";
-import { debianChromiumPath, installDebianChromium, isDebian } from "./debian-chromium.ts";
+import { debianChromiumPath, debianShellPath, installDebianChromium, isDebian } from "./debian-chromium.ts";
 
 const names = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 
@@ -30,6 +30,15 @@ export function ensureChromium(): string {
       { cause },
     );
   }
+}
+
+/**
+ * Returns the path of the headless shell that accompanies `ensureChromium()`, or else of Chromium
+ * itself. The shell needs a fifth less CPU time, but installs no apps, and never denies storage.
+ */
+export function ensureHeadlessShell(): string {
+  const full = ensureChromium();
+  return full === debianChromiumPath && existsSync(debianShellPath) ? debianShellPath : full;
 }
 
 function findChromium(): string | undefined {

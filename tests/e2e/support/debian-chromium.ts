@@ -8,12 +8,14 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { homedir } from "node:os";
 import { join } from "node:path";
 
-const packages = ["chromium", "chromium-common", "fonts-dejavu-core", "fonts-noto-color-emoji"];
+const programs = ["chromium", "chromium-headless-shell"];
+const packages = [...programs, "chromium-common", "fonts-dejavu-core", "fonts-noto-color-emoji"];
 
 const folder = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "nara-tab/chromium");
 
-/** The launcher script. It is written last, so it exists only if the installation is complete. */
+/** The launcher scripts. They are written last, so they exist only after a complete installation. */
 export const debianChromiumPath = join(folder, "chromium");
+export const debianShellPath = join(folder, "chromium-headless-shell");
 
 const launcher = `#!/bin/sh
 root=$(dirname "$0")
@@ -21,7 +23,7 @@ for libraries in "$root"/lib/*-linux-gnu* "$root"/usr/lib/*-linux-gnu* "$root"/u
   export LD_LIBRARY_PATH="$libraries\${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
 done
 export FONTCONFIG_FILE="$root/fonts.conf"
-exec "$root/usr/lib/chromium/chromium" "$@"
+exec "$root/usr/lib/chromium/$(basename "$0")" "$@"
 `;
 
 /** Adds the unpacked fonts to those of the system, which may have none. */
@@ -65,7 +67,7 @@ export function installDebianChromium(): void {
   }
   rmSync(aptFolder, { recursive: true });
   writeFileSync(join(folder, "fonts.conf"), fontConfig);
-  writeFileSync(debianChromiumPath, launcher, { mode: 0o755 });
+  for (const program of programs) writeFileSync(join(folder, program), launcher, { mode: 0o755 });
 }
 
 function run(command: string, ...args: string[]): void {

@@ -2,6 +2,7 @@
  * A fixture with a persistent browser profile, because Chromium does not install apps in the
  * incognito contexts that other tests use.
  */
+import { ensureChromium } from "./chromium.ts";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,7 +15,7 @@ export const test = base.extend<{ openBrowser: () => Promise<BrowserContext> }>(
     const profile = mkdtempSync(join(tmpdir(), "nara-profile-"));
     let browser: BrowserContext | undefined;
     await use(async () => {
-      const options = { ...launchOptions, serviceWorkers: "allow" } as const;
+      const options = { ...launchOptions, executablePath: ensureChromium(), serviceWorkers: "allow" } as const;
       browser = await chromium.launchPersistentContext(profile, options);
       return browser;
     });

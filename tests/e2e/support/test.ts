@@ -1,4 +1,6 @@
 import { seededTest } from "./seeded-test.ts";
+import { ensureChromium } from "./chromium.ts";
+import { chromiumArgs } from "./chromium-args.ts";
 
 /**
  * Playwright's `test`, which also closes the contexts that a test has opened with `browser`. The
@@ -17,3 +19,8 @@ export const test = seededTest.extend<{ closeContexts: undefined }>({
     { auto: true },
   ],
 });
+
+/** For `test.use`, in a file whose cross-site iframes must be denied storage (chromium.ts). */
+export const inFullChromium = {
+  launchOptions: { executablePath: ensureChromium(), args: chromiumArgs("denied") },
+};

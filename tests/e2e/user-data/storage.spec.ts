@@ -2,6 +2,7 @@
  * When browser storage is denied, full, corrupt or cleared, the nara keeps running and the page
  * reports the problem.
  */
+import { ensureChromium } from "../support/chromium.ts";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { serverForEachTest } from "../support/in-process-server.ts";
@@ -47,7 +48,7 @@ test("with all cookies blocked, a nara runs in memory and offers a backup", asyn
   mkdirSync(`${profile}/Default`, { recursive: true });
   const blocked = { profile: { default_content_setting_values: { cookies: 2 } } };
   writeFileSync(`${profile}/Default/Preferences`, JSON.stringify(blocked));
-  await using context = await playwright.chromium.launchPersistentContext(profile, launchOptions);
+  await using context = await playwright.chromium.launchPersistentContext(profile, { ...launchOptions, executablePath: ensureChromium() });
   const page = await context.newPage();
   const errors: Error[] = [];
   page.on("pageerror", (error) => errors.push(error));
