@@ -4,7 +4,7 @@ import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
 import { createSeededRandom } from "../simulation/seeded-random.ts";
 import { createVirtualClock } from "../simulation/virtual-clock.ts";
 import { signedOffReason } from "../tunnel/handshake.ts";
-import type { TunnelCloseReason } from "./mesh/tunnel-client.ts";
+import type { TunnelCloseReason } from "./mesh/open-tunnel.ts";
 import { plazaAfterWelcome } from "./server-connection.ts";
 
 /**

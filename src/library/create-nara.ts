@@ -24,6 +24,7 @@ import type { HostInfo } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { strangerPolicyHeader } from "../shared/server-contract.ts";
+import { watchedFetch } from "../shared/watched-fetch.ts";
 import { mintAsWished, renameAsWished, validatePersonality } from "./attentive.ts";
 import { ConnectionError, findConnectionFailure, findPlazaFailure } from "./connection-error.ts";
 import { createLibraryNara, type LibraryNaraDeps, type Nara } from "./library-nara.ts";
@@ -267,9 +268,6 @@ function serverNetwork(
   };
 }
 
-/** After this time, the nara tries to connect with the device's clock. */
-const serverTimeTimeoutMs = 8000;
-
 /** The response also announces the server's policy for strangers. */
 const fetchServerTime = (
   server: string,
@@ -277,12 +275,12 @@ const fetchServerTime = (
   policy: PolicyTracker,
   signal: AbortSignal,
 ): Promise<number | undefined> =>
-  fetch(new URL("/healthz", new URL(server).origin), {
+  watchedFetch(new URL("/healthz", new URL(server).origin), {
     method: "HEAD",
     headers,
     // A redirect could lead the headers to another host.
     redirect: "manual",
-    signal: AbortSignal.any([signal, AbortSignal.timeout(serverTimeTimeoutMs)]),
+    signal,
   }).then(
     (response) => {
       policy.update(response.headers.get(strangerPolicyHeader));

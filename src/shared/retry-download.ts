@@ -2,29 +2,26 @@
  * Recovers from failed downloads (docs/explanation/browser.md). A browser remembers a failed module,
  * so a page or worker repairs the HTTP cache, and then restarts.
  */
-import { retry } from "../nara/base/retry.ts";
+import { type Backoff, retry } from "../nara/base/retry.ts";
+import { timers as clock, watchedFetch } from "./watched-fetch.ts";
 
-const clock = {
-  after(delayMs: number, task: () => void) {
-    const timer = setTimeout(task, delayMs);
-    return () => clearTimeout(timer);
-  },
-};
-
-export const downloadBackoff = { firstMs: 1000, maxMs: 120_000 };
+export const downloadBackoff = { firstMs: 1000, maxMs: 15_000 };
 /** Browsers never time out a module, so a download that takes this long is presumed stalled. */
 const stalledAfterMs = 15_000;
 const fallbackAfterMs = 10_000;
-const repairTimeoutMs = 60_000;
 const failureEvent = "nara-download-failed";
 
 /** Calls `attempt` with exponential backoff until it resolves, or `signal` aborts. */
-export function retryDownload(attempt: () => Promise<void>, signal?: AbortSignal): void {
+export function retryDownload(
+  attempt: () => Promise<void>,
+  signal?: AbortSignal,
+  backoff: Backoff = downloadBackoff,
+): void {
   const succeeds = () =>
     attempt()
       .then(() => true)
       .catch(() => false);
-  void retry(succeeds, { ...downloadBackoff, clock, signal });
+  void retry(succeeds, { ...backoff, clock, signal });
 }
 
 /** Sets how this page or worker recovers. `signal` aborts if the download was only slow. */
@@ -51,8 +48,7 @@ export const tryDownload = <Output>(download: Promise<Output>): Promise<Output |
 
 /** Downloads a file, and replaces it in the HTTP cache. Rejects if an error page arrives instead. */
 export async function downloadAgain(url: string): Promise<string> {
-  const signal = AbortSignal.timeout(repairTimeoutMs);
-  const response = await fetch(url, { cache: "reload", signal });
+  const response = await watchedFetch(url, { cache: "reload" });
   const isFile = response.ok && !response.headers.get("content-type")?.includes("html");
   // A file is gone if the server has another build, which the restart will load.
   if (!isFile && response.status !== 404) throw new Error(`Failed to download ${url}`);

@@ -13,6 +13,7 @@
 
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import { err, ok, type Result } from "../nara/base/result.ts";
+import { createWatchdog, type StallLimits } from "../nara/base/watchdog.ts";
 import { type ByteQueue, createByteQueue } from "./byte-queue.ts";
 import {
   type CancelReason,
@@ -43,10 +44,6 @@ export const tunnelLimits = {
    * this.
    */
   unsentBytes: 1024 * 1024,
-  /** A ping is sent after this time without a frame from the other end. */
-  pingIntervalMs: 15_000,
-  /** The tunnel is closed after this time without a frame from the other end. */
-  idleTimeoutMs: 40_000,
 } as const;
 
 export interface TunnelResponse {
@@ -115,8 +112,8 @@ export interface TunnelDeps {
    *   releases its bytes
    */
   readonly charge?: (bytes: number) => boolean;
-  /** Returns the current limits for an idle connection. By default, those of `tunnelLimits`. */
-  readonly idleLimits?: () => Readonly<Record<"pingIntervalMs" | "idleTimeoutMs", number>>;
+  /** Returns when to ping a silent peer, and when to give up on it (base/watchdog.ts). */
+  readonly stallLimits?: () => StallLimits;
   /** An error boundary for the work that has no caller: timers, and responses to requests. */
   readonly contain?: (work: () => unknown) => void;
 }
@@ -163,7 +160,7 @@ const unpinned = (view: Uint8Array): Uint8Array =>
 export const idleReason = "idle timeout";
 
 export function createTunnel(deps: TunnelDeps): Tunnel {
-  const { clock, socket, contain = (work) => work(), idleLimits = () => tunnelLimits } = deps;
+  const { clock, socket, contain = (work) => work() } = deps;
   const after: Clock["after"] = (delayMs, task) => clock.after(delayMs, () => contain(task));
   const exchanges = new Map<number, Exchange>();
   /** The remaining bytes of each large body that is being sent. */
@@ -171,9 +168,12 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   let lastOwnId = deps.side === "nara" ? 1 : 0;
   let servedCount = 0;
   let unacknowledged = 0;
-  let lastFrameAtMs = clock.monotonicMs();
-  let idle = idleLimits();
-  let stopHeartbeat = after(idle.pingIntervalMs, heartbeat);
+  const watchdog = createWatchdog({
+    clock: { after, monotonicMs: () => clock.monotonicMs() },
+    limits: deps.stallLimits,
+    probe: () => send({ type: "ping", id: 0 }),
+    onStalled: () => close(idleReason),
+  });
   let isClosed = false;
 
   function send(frame: TunnelFrame): void {
@@ -341,19 +341,9 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     }
   }
 
-  function heartbeat() {
-    const idleMs = clock.monotonicMs() - lastFrameAtMs;
-    if (idleMs >= idle.idleTimeoutMs) return close(idleReason);
-    // Shorter limits apply from here on, so that the peer gets a ping first.
-    idle = idleLimits();
-    const { pingIntervalMs } = idle;
-    stopHeartbeat = after(pingIntervalMs, heartbeat);
-    if (idleMs >= pingIntervalMs) send({ type: "ping", id: 0 });
-  }
-
   function dispose(): void {
     isClosed = true;
-    stopHeartbeat();
+    watchdog.stop();
     for (const exchange of exchanges.values()) finish(exchange, err("gone"));
   }
 
@@ -380,7 +370,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
       }),
     receive(bytes) {
       if (isClosed) return;
-      lastFrameAtMs = clock.monotonicMs();
+      watchdog.feed();
       const frame = decodeFrame(bytes);
       if (frame.ok) onFrame(frame.value);
       else close(frame.error);

@@ -13,11 +13,9 @@
 
 import type { ServerApi } from "../../app/base/server-api.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { msOf } from "../../nara/base/nanoseconds.ts";
 import type {
   BootstrapPeer,
   Cancel,
-  Clock,
   MeshFailure,
   MeshHandler,
   MeshHeaders,
@@ -46,17 +44,10 @@ import {
   type NameRefusal,
   parseNameRefusal,
   parseOwnedName,
-  parseTunnelStatus,
-  parseWelcome,
-  respondToChallenge,
   signedOffReason,
-  type TunnelIdentity,
   type TunnelStatus,
   tunnelGraceMs,
-  tunnelProtocol,
-  tunnelQuery,
   type VillagePreference,
-  type Welcome,
 } from "../../tunnel/handshake.ts";
 import {
   directoryTarget,
@@ -68,7 +59,6 @@ import {
   relayAuthority,
 } from "../../tunnel/relay-requests.ts";
 import {
-  createTunnel,
   type ExchangeResult,
   type SendRequest,
   type Tunnel,
@@ -76,11 +66,14 @@ import {
   tunnelLimits,
 } from "../../tunnel/tunnel.ts";
 import { isVersionMismatch } from "../../tunnel/version.ts";
-import type { ClientSocket } from "../client-socket.ts";
+import { openTunnel, type TunnelCloseReason, type TunnelEndpoint } from "./open-tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 import { withCompression } from "./tunnel-compression.ts";
 
+/** The backoff after the relay has closed the tunnel with a reason. */
 const backoff = { firstMs: 1000, maxMs: 60_000 };
+/** A network can return at any moment, and nothing announces that. */
+const backoffWhenLost = { ...backoff, maxMs: 15_000 };
 /**
  * Timeout for requests to the relay itself. It equals the timeout of all mesh requests
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
@@ -91,39 +84,15 @@ const bytesPerRequest = 64 * 1024;
 /** Memory budget for requests in flight: 1024 small requests, or 15 of the maximum size. */
 const maxInFlightBytes = 16 * tunnelLimits.requestBodyBytes;
 
-/**
- * Why the tunnel is closed.
- *
- * | reason | meaning |
- * |---|---|
- * | lost | the connection failed, or the relay stopped or had an error, so a retry may succeed |
- * | handshake-failed | this client ended the handshake, for example because its clock differs from the relay's |
- * | busy | the nara waits for its turn, and retries at the time that the relay has named |
- * | overloaded | a limit was reached, or the store has failed |
- * | rejected | the relay does not serve this nara, which must work without a tunnel |
- */
-export type TunnelCloseReason = "lost" | "handshake-failed" | "busy" | "overloaded" | "rejected";
-/** Maps WebSocket close codes to reasons (docs/reference/tunnel.md §1). */
-const closeReasonByCode: Readonly<Record<number, TunnelCloseReason>> = {
-  1013: "overloaded",
-  1008: "rejected",
-};
-
-export interface TunnelClientOptions {
-  /** `ws://…/tunnel` or `wss://…/tunnel`. */
-  readonly url: string;
-  readonly identity: TunnelIdentity;
+export interface TunnelClientOptions extends TunnelEndpoint {
   /** The seed of the key pair. Without it, the server API is unsupported. */
   readonly seed?: Uint8Array;
-  readonly clock: Clock;
   readonly random: Random;
   /**
    * Set if the plaza and the relay are on the same server. The relay then assigns the nara to a
    * village, preferably to the village of the nara named in `near`.
    */
   readonly inVillage?: Pick<VillagePreference, "near"> | undefined;
-  /** Opens a socket. Defaults to the global `WebSocket`. */
-  readonly openSocket?: (url: string, protocol: string) => ClientSocket;
   /** Delays the first connection until `reconnectNow` is called. */
   readonly manualConnect?: boolean | undefined;
 }
@@ -233,14 +202,15 @@ export function createTunnelClient(
         api.onClosed("disconnected");
         changes.notify();
         if (isStopped || reason === erasedReason) return;
+        const delays = closeReason === "lost" ? backoffWhenLost : backoff;
         // Reset the backoff only after a stable connection. The relay allows one tunnel per soul,
         // so two browsers with the same soul would otherwise disconnect each other every second.
-        if (openedAtMs !== undefined && clock.monotonicMs() - openedAtMs >= backoff.maxMs)
+        if (openedAtMs !== undefined && clock.monotonicMs() - openedAtMs >= delays.maxMs)
           failures = 0;
         openedAtMs = undefined;
         // Go naras count restarts if a nara returns before the date of its published last will.
         const delayMs =
-          reason === signedOffReason ? tunnelGraceMs : backoffMs(backoff, failures++, random);
+          reason === signedOffReason ? tunnelGraceMs : backoffMs(delays, failures++, random);
         cancelRetry = clock.after(delayMs, connect);
       },
     });
@@ -288,6 +258,7 @@ export function createTunnelClient(
     ownedName: () => parseOwnedName(lastError, settings.identity),
     needsUpdate: () => isVersionMismatch(lastError),
     lastCloseReason: () => lastCloseReason,
+    isLost: () => lastCloseReason === "lost",
     onChange: changes.add,
     reconnectNow: () => {
       if (cancelRetry === undefined || lastCloseReason === "busy" || lastError === signedOffReason)
@@ -304,102 +275,6 @@ export function createTunnelClient(
       cancelExpiry?.();
     },
   };
-}
-
-interface TunnelAttempt {
-  readonly villagePreference: VillagePreference | undefined;
-  readonly serve: SendRequest;
-  onOpen(tunnel: Tunnel, welcome: Welcome): void;
-  onStatus(status: TunnelStatus): void;
-  /** Called exactly once. */
-  onClosed(reason: string, closeReason: TunnelCloseReason): void;
-}
-
-/**
- * Makes one attempt to connect and to complete the handshake.
- *
- * @returns a function that closes the tunnel
- */
-function openTunnel(
-  settings: TunnelClientOptions,
-  attempt: TunnelAttempt,
-): (reason: string) => void {
-  const { url, identity, clock } = settings;
-  const open = settings.openSocket ?? ((socketUrl, protocol) => new WebSocket(socketUrl, protocol));
-  let step: "challenge" | "welcome" | "open" = "challenge";
-  let tunnel: Tunnel | undefined;
-  let isClosed = false;
-  const onEnded = (reason: string, closeReason: TunnelCloseReason = "lost"): void => {
-    if (isClosed) return;
-    isClosed = true;
-    tunnel?.dispose();
-    attempt.onClosed(reason, closeReason);
-  };
-  let socket: ClientSocket;
-  try {
-    socket = open(new URL(tunnelQuery(new URL(url).host), url).href, tunnelProtocol);
-  } catch {
-    clock.after(0, () => onEnded(`${url} is not the address of a relay`));
-    return onEnded;
-  }
-  socket.binaryType = "arraybuffer";
-  const close = (reason: string, closeReason?: TunnelCloseReason) => {
-    socket.close(1000);
-    onEnded(reason, closeReason);
-  };
-  const onWelcome = (welcome: Welcome): void => {
-    step = "open";
-    tunnel = createTunnel({
-      side: "nara",
-      clock,
-      socket: {
-        send: (frame) => {
-          if (socket.readyState === socket.OPEN) socket.send(frame as Uint8Array<ArrayBuffer>);
-        },
-        unsentBytes: () => socket.bufferedAmount,
-        close,
-      },
-      serve: attempt.serve,
-    });
-    attempt.onOpen(tunnel, welcome);
-  };
-  const onText = (text: string) => {
-    if (step === "challenge") {
-      const nowMs = msOf(clock.nowNs());
-      const response = respondToChallenge(
-        text,
-        identity,
-        new URL(url).host,
-        nowMs,
-        attempt.villagePreference,
-      );
-      if (!response.ok) return close(response.error, "handshake-failed");
-      step = "welcome";
-      return socket.send(response.value);
-    }
-    if (step === "open") {
-      const status = parseTunnelStatus(text);
-      return status ? attempt.onStatus(status) : close("the relay sent an invalid status");
-    }
-    const welcome = parseWelcome(text);
-    if (!welcome.ok) return close(welcome.error, "handshake-failed");
-    onWelcome(welcome.value);
-  };
-  socket.addEventListener("message", ({ data }) => {
-    if (isClosed) return;
-    if (typeof data === "string") onText(data);
-    else if (data instanceof ArrayBuffer && tunnel !== undefined) {
-      tunnel.receive(new Uint8Array(data));
-    } else close("the server at this address is not a relay", "handshake-failed");
-  });
-  socket.addEventListener("error", () => {});
-  socket.addEventListener("close", ({ reason, code }) => {
-    onEnded(
-      reason === "" ? "the connection to the relay was lost" : reason,
-      closeReasonByCode[code],
-    );
-  });
-  return close;
 }
 
 /**

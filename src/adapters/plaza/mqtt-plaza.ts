@@ -15,7 +15,9 @@ import type {
   PlazaError,
   PlazaLink,
 } from "../../nara/base/ports.ts";
+import { createWatchdog, type Watchdog } from "../../nara/base/watchdog.ts";
 import { parseBlockedReason } from "../../shared/server-contract.ts";
+import { timers } from "../../shared/watched-fetch.ts";
 import { createSystemRandom } from "../random.ts";
 
 /**
@@ -23,7 +25,6 @@ import { createSystemRandom } from "../random.ts";
  * (docs/reference/protocol/presence-and-life.md §1).
  */
 export const keepAliveS = 30;
-const connectTimeoutMs = 10_000;
 /**
  * Timeout for a graceful close, in case the broker never acknowledges the last messages or never
  * closes its socket.
@@ -90,7 +91,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
   /** The subscriptions that were requested together, and will share one SUBSCRIBE packet. */
   const subscriptions: { readonly filter: string; resolve(isGranted: boolean): void }[] = [];
   let firstError: unknown;
-  let connectDeadline: ReturnType<typeof setTimeout> | undefined;
+  let watchdog: Watchdog | undefined;
   let hasTimedOut = false;
   let markEnded = (): void => {};
   const ended = new Promise<void>((resolve) => {
@@ -101,7 +102,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     if (state === "closed") return;
     const [isClosedLocally, wasOpen] = [state === "closing", state === "open"];
     state = "closed";
-    clearTimeout(connectDeadline);
+    watchdog?.stop();
     const explanation = isClosedLocally
       ? parseCloseReason(leftReason)
       : await connection?.explain();
@@ -122,16 +123,21 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     if (state !== "opening") return;
     const connection = settings.openConnection();
     client = new Client(() => connection.stream, optionsOf(settings, attempt.clientId));
-    // Use our own timers instead of those of mqtt.js, whose timeout errors have no error code.
-    connectDeadline = setTimeout(onTimeout, connectTimeoutMs);
-    tolerateLatePingResponses(client, onTimeout);
+    watchdog = createWatchdog({ clock: timers, probe: () => client?.sendPing(), onStalled });
+    watchdog.expect();
+    // On a slow link, a PINGRESP may be queued behind many messages. The watchdog counts those too.
+    client.onKeepaliveTimeout = client.sendPing;
     // Watch for CONNACK directly. The `connect` event fires several timers later, because mqtt.js
     // first checks its message store.
     client.on("packetreceive", ({ cmd }) => {
+      watchdog?.feed();
       if (cmd === "connack") queueMicrotask(open);
       if (cmd === "pingresp") for (const onResponse of pings.shift() ?? []) onResponse();
     });
-    client.on("packetsend", ({ cmd }) => cmd === "pingreq" && pings.push([]));
+    client.on("packetsend", ({ cmd }) => {
+      if (cmd === "pingreq") pings.push([]);
+      if (cmd === "pingreq" || cmd === "subscribe") watchdog?.expect();
+    });
     client.on("message", (topic, payload, { retain }) => {
       const frame = { topic, payload: Uint8Array.from(payload), retained: retain };
       // Call the handler in a microtask, because mqtt.js stops reading if one of its listeners
@@ -150,7 +156,6 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
   const open = (): void => {
     if (state !== "opening" || !client?.connected) return;
     state = "open";
-    clearTimeout(connectDeadline);
     attempt.onOpen();
   };
 
@@ -159,7 +164,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     client?.stream.destroy();
   };
 
-  const onTimeout = (): void => {
+  const onStalled = (): void => {
     hasTimedOut = true;
     destroy();
   };
@@ -221,22 +226,6 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
       return ended;
     },
   };
-}
-
-/**
- * Makes the keep-alive check tolerate a late PINGRESP. On a slow link, the PINGRESP may be queued
- * behind many messages, which prove that the connection is alive. So if any message has arrived
- * since the last ping, send another ping instead of closing the connection.
- */
-function tolerateLatePingResponses(client: MqttClient, onTimeout: () => void): void {
-  let hasReceivedSincePing = false;
-  client.on("message", () => {
-    hasReceivedSincePing = true;
-  });
-  client.on("packetsend", ({ cmd }) => {
-    if (cmd === "pingreq") hasReceivedSincePing = false;
-  });
-  client.onKeepaliveTimeout = () => (hasReceivedSincePing ? client.sendPing() : onTimeout());
 }
 
 const optionsOf = ({ user, password }: MqttPlazaOptions, clientId: string): IClientOptions => ({

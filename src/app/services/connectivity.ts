@@ -26,6 +26,8 @@ export interface MeshView {
   readonly village: number;
   /** Why other naras cannot reach this nara. Undefined if they can. */
   readonly error: MeshError | undefined;
+  /** Whether the connection to the server has failed or stalled, and is not open again. */
+  readonly isLost: boolean;
   readonly chosen: TransportChoice;
   /**
    * The transport mode that results from `chosen`: whether the nara uses the plaza, zines or both.
@@ -87,6 +89,7 @@ export const connectivityService = builtInService({
       isAnnounced: mesh.announcedAddress() !== undefined,
       village: mesh.village(),
       error: findError(),
+      isLost: mesh.isLost?.() ?? false,
       chosen: transport.chosen(),
       mode: transport.mode(),
       missing: findMissingAbilities(mesh.address(), transport.mode()),

@@ -448,6 +448,8 @@ export interface MeshTransport {
   readonly isOnWebsite?: boolean;
   /** Returns the relay's status, or undefined without a connection. Absent if there is no tunnel. */
   readonly relayStatus?: () => RelayStatus | undefined;
+  /** Returns whether the tunnel has failed or stalled, and is not open again. Absent without one. */
+  readonly isLost?: () => boolean;
   /** Returns this nara's bootstrap peers. Absent if it has none. */
   readonly bootstrapPeers?: () => readonly BootstrapPeer[];
   /**

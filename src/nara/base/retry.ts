@@ -2,7 +2,7 @@
  * Retries with exponential backoff and jitter, and other waits on the injected clock. Use {@link
  * retry} for a retry loop. Event-driven code sets its own timer with {@link backoffMs}.
  */
-import type { Clock, Random } from "./ports.ts";
+import type { Cancel, Clock, Random } from "./ports.ts";
 
 export interface Backoff {
   /** The delay before the first retry. The delay doubles with each retry. */
@@ -36,6 +36,8 @@ export interface RetryOptions extends Backoff {
   readonly maxRetries?: number;
   /** Checked before each delay and each retry. */
   readonly signal?: AbortSignal | undefined;
+  /** Subscribes to an event that ends a delay early, such as a reconnection. */
+  readonly retryOn?: (listener: () => void) => Cancel;
 }
 
 /**
@@ -48,10 +50,14 @@ export async function retry(
   attempt: () => Promise<boolean>,
   options: RetryOptions,
 ): Promise<boolean> {
-  const { clock, random, maxRetries, signal } = options;
+  const { clock, random, maxRetries, signal, retryOn } = options;
   for (let retries = 0; !(await attempt()); retries++) {
     if (retries === maxRetries || signal?.aborted) return false;
-    await sleep(clock, backoffMs(options, retries, random));
+    const cancels: (Cancel | undefined)[] = [];
+    await new Promise<void>((resolve) => {
+      cancels.push(clock.after(backoffMs(options, retries, random), resolve), retryOn?.(resolve));
+    });
+    for (const cancel of cancels) cancel?.();
     if (signal?.aborted) return false;
   }
   return true;

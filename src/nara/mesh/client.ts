@@ -143,7 +143,7 @@ export interface PeerRequest extends MeshRequestLimits, ListRequestHooks {
   readonly ignoresReadOnly?: boolean;
 }
 
-type PeerResult<Value> = Promise<Result<Value, PeerRequestError>>;
+export type PeerResult<Value> = Promise<Result<Value, PeerRequestError>>;
 
 /** Sends requests to peers, which it addresses by name. */
 export interface MeshClient {

@@ -32,6 +32,7 @@ export interface Mesh {
   readonly isOnWebsite: MeshTransport["isOnWebsite"];
   readonly findOwners: MeshTransport["findOwners"];
   readonly relayStatus: MeshTransport["relayStatus"];
+  readonly isLost: MeshTransport["isLost"];
   /** Returns the number of this nara's village on its server; 1 if there is no relay. */
   village(): number;
   /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
@@ -45,6 +46,8 @@ export interface Mesh {
    * reachability.
    */
   onChange(listener: () => void): Cancel;
+  /** Calls `listener` when a lost tunnel is open again, so that failed requests can be repeated. */
+  onRecovery(listener: () => void): Cancel;
 }
 
 export interface MeshDeps extends MeshClientDeps {
@@ -79,11 +82,20 @@ export function createMesh(deps: MeshDeps): Mesh {
     isOnWebsite: transport.isOnWebsite,
     findOwners: transport.findOwners,
     relayStatus: transport.relayStatus,
+    isLost: transport.isLost,
     village: transport.village ?? (() => 1),
     address: transport.address,
     announcedAddress: () =>
       isPrivateAddress(transport.address()) ? undefined : transport.address(),
     unreachableReason: transport.unreachableReason,
     onChange: (listener) => transport.onChange(isolated(listener, deps.log)),
+    onRecovery(listener) {
+      let wasLost = transport.isLost?.();
+      return transport.onChange(() => {
+        const isOpen = transport.unreachableReason() === undefined;
+        if (wasLost && isOpen) isolated(listener, deps.log)();
+        wasLost = !isOpen && (wasLost || transport.isLost?.());
+      });
+    },
   };
 }

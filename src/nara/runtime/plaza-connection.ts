@@ -43,6 +43,11 @@ export type PlazaView =
  * (presence-and-life.md §1).
  */
 const reconnectDelayS = { min: 5, choices: 30 };
+/**
+ * A stalled connection was lost at least ten seconds before its watchdog fired. That time counts
+ * towards the delay, so only a little jitter remains.
+ */
+const stalledDelayS = { min: 1, choices: 3 };
 /** A subscription is attempted up to three times (presence-and-life.md §1). */
 const subscribeBackoff = { firstMs: 1000, maxRetries: 2 };
 
@@ -154,8 +159,9 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
           if (state.state !== "waiting") setState({ state: "waiting", address });
           return;
         }
-        const delayMs =
-          1000 * (reconnectDelayS.min + Math.floor(random.fraction() * reconnectDelayS.choices));
+        const hasStalled = closed.error.code === "timeout" || closed.error.code === "silent";
+        const { min, choices } = hasStalled ? stalledDelayS : reconnectDelayS;
+        const delayMs = 1000 * (min + Math.floor(random.fraction() * choices));
         lostAtMs ??= wallMs();
         const nextTryAtMs = wallMs() + delayMs;
         setState({ state: "offline", address, sinceMs: lostAtMs, ...closed, nextTryAtMs });

@@ -13,6 +13,7 @@ import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { BootstrapPeer, Cancel } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
+import type { StallLimits } from "../../nara/base/watchdog.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
@@ -45,7 +46,6 @@ import {
   type ExchangeResult,
   idleReason,
   type SendRequest,
-  tunnelLimits,
 } from "../../tunnel/tunnel.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import { limitMessages } from "../admission/client-ips.ts";
@@ -299,9 +299,11 @@ async function authenticate(
     : undefined;
 }
 
-const publicIdleLimits = {
-  idleTimeoutMs: limits.addresses.silenceMs,
-  pingIntervalMs: limits.addresses.silenceMs / 4,
+/** A nara pings sooner than this, so the relay pings only a silent one. */
+const privateStallLimits: StallLimits = { idleMs: 20_000, timeoutMs: 20_000 };
+const publicStallLimits: StallLimits = {
+  idleMs: limits.addresses.silenceMs / 4,
+  timeoutMs: (limits.addresses.silenceMs * 3) / 4,
 };
 
 /**
@@ -323,7 +325,7 @@ function openTunnel(
   let retainedBytes = 0;
   const tunnel = createTunnel({
     side: "relay",
-    idleLimits: () => (hasPublicAddress() ? publicIdleLimits : tunnelLimits),
+    stallLimits: () => (hasPublicAddress() ? publicStallLimits : privateStallLimits),
     contain: connection.contain,
     clock,
     socket: {

@@ -12,6 +12,7 @@ import type { EmbeddedNara } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Random } from "../../nara/base/ports.ts";
 import { sleep } from "../../nara/base/retry.ts";
+import { stallLimits } from "../../nara/base/watchdog.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { type Connection, closeCode, openEventStream } from "../../relay/admission/connection.ts";
@@ -37,7 +38,7 @@ const minPollIntervalMs = 1000;
  * Creates the route `GET /embed/NAME/news`, which streams a nara's state as server-sent events. The
  * data of each event is an `EmbeddedNara`. It is null while no resident has met the nara, if `?key=`
  * names another one, or if its owner has not listed `?site=`. Each is preceded by a `time` event with
- * the server's time in Unix milliseconds.
+ * the server's time in Unix milliseconds, which is also sent alone as a heartbeat.
  */
 export function createEmbedNews(
   { clock, findNara }: EmbedDeps,
@@ -54,12 +55,25 @@ export function createEmbedNews(
   const withTime = (event: string): string =>
     `event: time\ndata: ${msOf(clock.nowNs())}\n\n${event}`;
 
-  /** Sends each change to the watchers of a nara, until the last one has left. */
+  /** Sends heartbeats and each change to the watchers of a nara, until the last one has left. */
   const poll = async (
     subject: EmbedSubject,
     connections: ReadonlySet<Connection>,
     firstEvent: string,
-  ) => {
+  ): Promise<void> => {
+    const heartbeat = (): void => {
+      for (const watcher of connections) watcher.send(withTime(""));
+      cancelHeartbeat = clock.after(stallLimits.idleMs, heartbeat);
+    };
+    let cancelHeartbeat = clock.after(stallLimits.idleMs, heartbeat);
+    try {
+      await sendChanges(subject, connections, firstEvent);
+    } finally {
+      cancelHeartbeat();
+    }
+  };
+
+  const sendChanges: typeof poll = async (subject, connections, firstEvent) => {
     for (let lastEvent = firstEvent; connections.size > 0; ) {
       const event = await eventAbout(subject).catch(onStoreError(() => lastEvent));
       if (event !== lastEvent) for (const watcher of connections) watcher.send(withTime(event));

@@ -66,6 +66,7 @@ export const listConnectionWarnings = (
     isServerBusy(view) && texts.busy,
     // `RefusalNotice` explains a refused name.
     plaza.state === "offline" && !view.ownName.refusal && disconnectedText(texts, plaza),
+    plaza.state !== "offline" && view.mesh.isLost && texts.noConnection,
   ].filter((line) => typeof line === "string");
 };
 

@@ -3,11 +3,11 @@
  * friend, or a nara that only the server knows.
  */
 
-import { createEffect, createResource } from "solid-js";
+import { createComputed, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import { asNeighbour, browserBadge, isPersonalityKnown } from "../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { embedPathOf } from "../../shared/embed-paths.ts";
+import { lookUpNara } from "../navigation/embedding.ts";
 import { shownOnline } from "../connection/connection-status.ts";
 import { withCharacter } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
@@ -24,11 +24,11 @@ export function createProfileSubject(subject: () => string) {
   const { appearanceOf, client, introduceResident, keys, names } = usePage();
   const { view } = client;
   const { name, friend } = useSubject(subject);
-  const isMe = (): boolean => subject() === view.me.name;
+  const isMe = (): boolean => name() === view.me.name && friend() === undefined;
   const neighbour = () => {
     const found = friend();
-    const listed = view.neighbours.find(({ name, publicKey: key }) =>
-      found ? key === found.key : [name, key, subjectOf({ key })].includes(subject()),
+    const listed = view.neighbours.find(({ name: listedName, publicKey: key }) =>
+      found ? key === found.key : listedName === name() || [key, subjectOf({ key })].includes(subject()),
     );
     return listed ?? (found && asNeighbour(found));
   };
@@ -39,15 +39,18 @@ export function createProfileSubject(subject: () => string) {
     const nara = known();
     return nara === undefined || !isPersonalityKnown(nara);
   };
-  const [elsewhere] = createResource(
-    () => lacksAppearance() && !client.lacks("embeds") && name(),
-    fetchFromServer,
-  );
-  const lookup = () =>
-    lacksAppearance() && elsewhere.state === "ready" ? (elsewhere() ?? undefined) : undefined;
+  const [elsewhere, setElsewhere] = createSignal<EmbeddedNara | "searching" | "failed">();
+  const wanted = createMemo(() => lacksAppearance() && !client.lacks("embeds") && name());
+  createComputed(() => {
+    const name = wanted();
+    if (!name || !isValidPeerName(name)) return void setElsewhere(undefined);
+    setElsewhere("searching");
+    const onState = (nara: EmbeddedNara | null) => void setElsewhere(nara ?? undefined);
+    onCleanup(lookUpNara({ name }, onState, () => setElsewhere("failed")));
+  });
   const found = () => {
-    const result = lookup();
-    return result === "failed" ? undefined : result;
+    const result = elsewhere();
+    return typeof result === "string" ? undefined : result;
   };
   createEffect(() => {
     const remote = found();
@@ -106,22 +109,6 @@ export function createProfileSubject(subject: () => string) {
     /** Whether the user's nara knows it, without a lookup. */
     isKnown: (): boolean => known() !== undefined,
     /** The state of the lookup of a nara without an appearance. Undefined if nothing was found. */
-    lookup: () => (elsewhere.loading ? "searching" : lookup()),
+    lookup: elsewhere,
   };
 }
-
-/**
- * Fetches a nara's state by reading one event from the event stream that the server provides for
- * embeds. Resolves with null if no resident knows the nara.
- */
-const fetchFromServer = (name: string): Promise<EmbeddedNara | "failed" | null> =>
-  new Promise((resolve) => {
-    if (!isValidPeerName(name)) return resolve(null);
-    const stream = new EventSource(embedPathOf("news", { name }));
-    const finish = (nara: EmbeddedNara | "failed" | null): void => {
-      stream.close();
-      resolve(nara);
-    };
-    stream.addEventListener("message", ({ data }) => finish(JSON.parse(data)));
-    stream.addEventListener("error", () => finish("failed"));
-  });

@@ -34,10 +34,10 @@ const script = document.currentScript as HTMLScriptElement;
 const maxHeight = 1000;
 const defaultHeight = 240;
 /**
- * If the iframe posts no message within this time after loading, it is reloaded. The timeout
- * doubles with each attempt.
+ * An iframe that posts no message in this time is reloaded. The files that it has received by then
+ * are cached, so even a slow link makes progress.
  */
-const initialTimeoutMs = 10_000;
+const timeoutMs = 20_000;
 
 /** The properties of the iframe in which the browser resolves the website's theme. */
 const probes = {
@@ -84,14 +84,13 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     // The picture of a snippet may be unable to shrink to the element's height by itself.
     const { classList, scrollHeight, clientHeight } = this.#content;
     if (scrollHeight > clientHeight) classList.add("cramped");
-    this.#content.after(this.#frame);
+    this.#insertFrame();
   });
   readonly #card = createCard(this, (action) => this.#postToFrame(action));
   #profileUrl = "";
   #address: string | undefined;
   #frameOrigin: string | undefined;
   #news = "";
-  #timeoutMs = initialTimeoutMs;
   #hasReceivedMessage = false;
   #retryTimer: number | undefined;
 
@@ -106,7 +105,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     for (const event of ["load", "transitionend"]) {
       this.#frame.addEventListener(event, () => this.#postToFrame());
     }
-    this.#frame.addEventListener("load", () => this.#reloadIfUnresponsive());
+    this.#frame.addEventListener("load", () => this.#reloadIfUnresponsive(timeoutMs / 2));
     // The iframe learns the website's host name from its referrer, whatever the website's policy.
     this.#frame.referrerPolicy = "origin";
     this.#card.show(undefined, "");
@@ -173,24 +172,28 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#lazyLoader.observe(this);
   }
 
+  #insertFrame(): void {
+    this.#content.after(this.#frame);
+    this.#reloadIfUnresponsive(timeoutMs);
+  }
+
   /**
    * Reloads the iframe if it posts no message in time. The `load` event does not prove success,
-   * because browsers also fire it for an error page.
+   * because browsers also fire it for an error page. A stalled download fires no event.
    */
-  #reloadIfUnresponsive(): void {
+  #reloadIfUnresponsive(delayMs: number): void {
     clearTimeout(this.#retryTimer);
     if (this.#hasReceivedMessage) return;
     this.#retryTimer = window.setTimeout(() => {
       if (!this.#frame.isConnected) return;
-      this.#timeoutMs *= 2;
       // Add a cache-busting parameter, because the browser may have cached a bad response for the
       // previous URL.
       const next = new URL(this.#frame.src);
       next.searchParams.set("try", String(Date.now()));
       this.#frame.remove();
       this.#frame.src = next.href;
-      this.#content.after(this.#frame);
-    }, this.#timeoutMs);
+      this.#insertFrame();
+    }, delayMs);
   }
 
   wave(): void {

@@ -3,6 +3,7 @@
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { type EmbedSubject, embedPathOf } from "../../shared/embed-paths.ts";
+import { watchedFetch } from "../../shared/watched-fetch.ts";
 import { subscribeToNara } from "../navigation/embedding.ts";
 
 /**
@@ -42,15 +43,9 @@ export function followWhileInView(
   update();
 }
 
-const patTimeoutMs = 10_000;
-
 /** Reports a pat to the server, and returns whether the server has accepted it. */
 export const sendPat = (subject: EmbedSubject): Promise<boolean> =>
-  fetch(embedPathOf("pat", subject), {
-    method: "POST",
-    keepalive: true,
-    signal: AbortSignal.timeout(patTimeoutMs),
-  }).then(
+  watchedFetch(embedPathOf("pat", subject), { method: "POST", keepalive: true }).then(
     ({ ok }) => ok,
     () => false,
   );

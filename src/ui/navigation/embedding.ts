@@ -6,8 +6,10 @@
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
+import { createWatchdog, type Watchdog } from "../../nara/base/watchdog.ts";
 import { type EmbedSubject, embedPathOf } from "../../shared/embed-paths.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
+import { timers } from "../../shared/watched-fetch.ts";
 
 /**
  * Appends the language as a URL fragment. Fragments are not sent to the server, so all languages
@@ -93,11 +95,11 @@ const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" a
 /**
  * Minimum delay before reconnecting. Jitter is added, so that not all clients reconnect at once.
  */
-const minRetryDelayMs = 5000;
+const minRetryDelayMs = 3000;
 
 /**
  * Subscribes to the server-sent events about one nara (src/server/web/embed-routes.ts), and
- * reconnects after errors. Returns a function that unsubscribes.
+ * reconnects after errors and stalls. Returns a function that unsubscribes.
  *
  * @param onState called with the nara's state and the server's time. The state is null if no
  *   resident of the server has met the nara
@@ -109,46 +111,51 @@ export function subscribeToNara(
   onLost: () => void = () => {},
 ): Cancel {
   let stream: EventSource;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let watchdog: Watchdog;
+  let cancelRetry: Cancel | undefined;
   let serverMs: number | undefined;
   let errors = 0;
+  const close = (): void => {
+    cancelRetry?.();
+    watchdog.stop();
+    stream.close();
+  };
+  const reopenAfter = (delayMs: number): void => {
+    close();
+    // The first error also fires when a stream ends normally, so only a second one in a row means
+    // that the connection is lost.
+    errors += 1;
+    if (errors > 1) onLost();
+    cancelRetry = timers.after(delayMs, open);
+  };
   const open = (): void => {
     stream = new EventSource(embedPathOf("news", subject));
-    stream.addEventListener("open", () => {
-      errors = 0;
-    });
+    watchdog = createWatchdog({ clock: timers, onStalled: () => reopenAfter(0) });
+    watchdog.expect();
     stream.addEventListener("time", ({ data }) => {
+      watchdog.feed();
+      errors = 0;
       serverMs = Number(data);
     });
     stream.addEventListener("message", ({ data }) =>
       onState(JSON.parse(data), serverMs ?? Date.now()),
     );
-    stream.addEventListener("error", () => {
-      // The first error also fires when a stream ends normally, so only a second one in a row means
-      // that the connection is lost.
-      errors += 1;
-      if (errors > 1) onLost();
-      // `EventSource` reconnects automatically, except after an HTTP error status such as a proxy's
-      // 502.
-      if (stream.readyState !== EventSource.CLOSED) return;
-      timer = setTimeout(open, minRetryDelayMs * (1 + Math.random()));
-    });
+    stream.addEventListener("error", () => reopenAfter(minRetryDelayMs * (1 + Math.random())));
   };
   open();
-  return () => {
-    clearTimeout(timer);
-    stream.close();
-  };
+  return close;
 }
 
 /** Like `subscribeToNara`, but only for the first state. */
 export function lookUpNara(
   subject: EmbedSubject,
   onState: (nara: EmbeddedNara | null) => void,
+  onLost?: () => void,
 ): Cancel {
-  const stop = subscribeToNara(subject, (nara) => {
+  const receive = (nara: EmbeddedNara | null): void => {
     stop();
     onState(nara);
-  });
+  };
+  const stop = subscribeToNara(subject, receive, onLost);
   return stop;
 }

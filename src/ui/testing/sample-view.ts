@@ -271,6 +271,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
       address: "alice@private-mesh.invalid",
       isAnnounced: false,
       error: undefined,
+      isLost: false,
       chosen: "auto",
       mode: "hybrid",
       village: 1,

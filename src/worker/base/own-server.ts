@@ -5,6 +5,7 @@
  */
 import { findInterception, type Interception, isFromServer } from "../../shared/proxies.ts";
 import { operatorPath } from "../../shared/server-contract.ts";
+import { watchedFetch } from "../../shared/watched-fetch.ts";
 
 /**
  * The broker URL of a statically hosted page, set at build time. "" if a nara server serves the
@@ -25,8 +26,6 @@ export const interceptionEvent = "nara-interception";
 
 export type RequestFailure = Interception | "unreachable";
 
-const timeoutMs = 8000;
-
 /**
  * Sends an uncached request. The response may be a reverse proxy's, but never a login or a redirect.
  * @param path relative to the app's base URL
@@ -36,7 +35,7 @@ export async function fetchFromSite(
   method = "GET",
   body?: string,
 ): Promise<Response | RequestFailure> {
-  const response = await fetch(import.meta.env.BASE_URL + path, {
+  const response = await watchedFetch(import.meta.env.BASE_URL + path, {
     method,
     body: body ?? null,
     // Login proxies recognise background requests by these headers. Otherwise they start a new
@@ -44,7 +43,6 @@ export async function fetchFromSite(
     headers: { accept: "application/json", "x-requested-with": "XMLHttpRequest" },
     cache: "no-store",
     redirect: "manual",
-    signal: AbortSignal.timeout(timeoutMs),
   }).catch(() => undefined);
   if (response === undefined) return "unreachable";
   const interception = findInterception(response);

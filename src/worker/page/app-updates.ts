@@ -6,7 +6,10 @@
  * To preserve the nara's ledger across that reload, the page sends it to the new service worker,
  * and the reloaded page collects it. `ToServiceWorker` calls the ledger `memories`.
  */
+
+import { waitAtMost } from "../../nara/base/retry.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
+import { timers } from "../../shared/watched-fetch.ts";
 import { findHeldDownBuild } from "../base/last-update.ts";
 import { probeServer } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
@@ -23,7 +26,9 @@ export type ToServiceWorker =
 
 const saveStateEvent = "nara-save-state";
 
-/** With the backoff of `retryDownload`, this many attempts take 15 s. */
+/** Nobody waits for an update, and each attempt may download a whole build. */
+const updateBackoff = { firstMs: 1000, maxMs: 120_000 };
+/** With that backoff, this many attempts take 15 s. */
 const failuresUntilReported = 5;
 
 /**
@@ -104,7 +109,7 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   const checkForUpdate = (): void => {
     attempts.abort();
     attempts = new AbortController();
-    retryDownload(attemptUpdate, attempts.signal);
+    retryDownload(attemptUpdate, attempts.signal, updateBackoff);
   };
   checkForUpdate();
   addEventListener("online", checkForUpdate);
@@ -116,16 +121,20 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   });
 }
 
+const maxWaitForUpdateMs = 20_000;
+
 /**
- * Checks for an update. If the update is going to reload the page, the promise never resolves.
- * Await it before consuming a single-use link, which the reload would lose.
+ * Checks for an update, and gives it some time to reload the page. Await it before consuming a
+ * single-use link, which the reload would lose.
  */
 export async function waitForPendingUpdate(): Promise<void> {
   const registration = await findRegistration();
   if (!registration?.active) return;
-  await registration.update().catch(() => {});
-  const next = registration.installing ?? registration.waiting;
-  if (next !== null) await reachState(next, ["redundant"]);
+  const failed = registration.update().then(() => {
+    const next = registration.installing ?? registration.waiting;
+    return next && reachState(next, ["redundant"]);
+  });
+  await waitAtMost(timers, maxWaitForUpdateMs, failed);
 }
 
 /**

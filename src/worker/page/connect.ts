@@ -3,6 +3,7 @@
  * the browser supports.
  */
 import { after } from "../../adapters/clock.ts";
+import { downloadAgain } from "../../shared/retry-download.ts";
 import { createWebLocks, type Locks } from "../base/locks.ts";
 import {
   connectToOtherTab,
@@ -108,10 +109,7 @@ export function openWorker(
   const url = mayBeStalled ? `${workerUrl}?again` : workerUrl;
   // The worker's runtime imports the script under its plain URL, and would wait behind the stalled
   // request in the HTTP cache. Replace that entry; a failure leads to another attempt.
-  if (mayBeStalled)
-    void fetch(workerUrl, { cache: "reload" })
-      .then((response) => response.blob())
-      .catch(() => {});
+  if (mayBeStalled) downloadAgain(workerUrl).catch(() => {});
   const openOwn = (): WorkerPort => openDedicated(url, workerName);
   if (isStorageForbidden()) return openOwn();
   const shared = openShared(url, workerName);
@@ -202,9 +200,7 @@ function portOf(
       worker.onerror = () => {
         // Refresh the HTTP cache, which may hold a bad response that would also break the next
         // worker.
-        fetch(url, { cache: "reload" })
-          .then((response) => response.blob())
-          .catch(() => {});
+        downloadAgain(url).catch(() => {});
         listener();
       };
     },

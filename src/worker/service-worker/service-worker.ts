@@ -98,14 +98,21 @@ async function toCacheable(path: string, response: Response): Promise<Response |
   return createBuiltResponse(path, isPage ? injectedPage : response.body, injectedPage);
 }
 
+/**
+ * A download with an integrity check shows no progress, so it has a deadline instead of a watchdog.
+ * The browser would otherwise hold back all further updates for minutes.
+ */
+const deadline = (): AbortSignal => AbortSignal.timeout(60_000);
+
 addPlugins([
   {
+    requestWillFetch: async ({ request }) => new Request(request, { signal: deadline() }),
     cacheWillUpdate: ({ request, response }) =>
       toCacheable(new URL(request.url).pathname, response),
     // Called when a download fails, or fails its integrity check.
     async handlerDidError({ request, event }) {
       // Bypass the HTTP cache, which also replaces a bad response in it.
-      const fresh = await fetch(request, { cache: "reload" });
+      const fresh = await fetch(request, { cache: "reload", signal: deadline() });
       // During an install, fail, so that the page retries the install. At other times, the file has
       // been evicted from the precache, so serve the server's version even if its hash differs.
       return event.type === "install" ? undefined : fresh;
@@ -122,7 +129,7 @@ async function storeMissing(): Promise<void> {
   for (const { url, integrity = "" } of files) {
     const key = getCacheKeyForURL(url) ?? url;
     if (await cache.match(key)) continue;
-    const file = await fetch(url, { integrity }).catch(() => undefined);
+    const file = await fetch(url, { integrity, signal: deadline() }).catch(() => undefined);
     const cacheable = file && (await toCacheable(url, file));
     if (cacheable) await cache.put(key, cacheable);
   }

@@ -68,6 +68,8 @@ export function createRecovery(nara: ServiceContext, presence: Presence) {
   let markLoaded = (): void => {};
   const loaded = new Promise<void>((resolve) => (markLoaded = resolve));
 
+  const untilResponse = { ...backoffs.silence, clock: nara, retryOn: nara.mesh.onRecovery };
+
   const enter = (next: RecoveryState): void => {
     state = next;
     progress.notify();
@@ -103,14 +105,14 @@ export function createRecovery(nara: ServiceContext, presence: Presence) {
       ]);
       return hasGoHistory || (outcome !== "failed" && sources.size > 0);
     };
-    await retry(attempt, { ...backoffs.silence, clock: nara });
+    await retry(attempt, untilResponse);
     markLoaded();
   };
 
   /** The residents supply the keys and lives that a nara would otherwise derive from events. */
   const recoverFromResidents = async ({ peers, feeds, fetchAcquaintances }: RecoverySteps) => {
     const listing = () => (keysArrived = fetchAcquaintances());
-    const listed = retry(listing, { ...backoffs.silence, clock: nara });
+    const listed = retry(listing, untilResponse);
     await Promise.all([listed, feeds.catchUp(), feeds.want("latest")]);
     markLoaded();
     // The neighbours' hey_theres supply their addresses.

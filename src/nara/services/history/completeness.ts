@@ -33,7 +33,7 @@ export async function completeHistory(
   signal?: AbortSignal,
 ): Promise<Result<void, IncompleteReason> | undefined> {
   const until = (attempt: () => Promise<boolean>) =>
-    retry(attempt, { ...backoff, clock: nara, signal });
+    retry(attempt, { ...backoff, clock: nara, signal, retryOn: nara.mesh.onRecovery });
   // Later names do not count, or a stream of strangers could prolong the wait for ever.
   const pending = new Set(uncheckedNames());
   const areNamesChecked = async () => !uncheckedNames().some((name) => pending.has(name));

@@ -111,6 +111,9 @@ export const historyService = builtInService({
       if (cancelBootstrapQuery !== undefined) scheduleBootstrapQuery(firstBootstrapQueryMs);
     });
     detach(findResidents(), nara.log);
+    const stopCatchingUp = mesh.onRecovery(() =>
+      detach(findResidents().then(feeds.catchUp), nara.log),
+    );
 
     presence.onMissedMessages((sinceNs) => {
       scheduleBootstrapQuery(0);
@@ -177,6 +180,7 @@ export const historyService = builtInService({
       stop() {
         hasStopped = true;
         unsubscribe();
+        stopCatchingUp();
       },
     };
   },

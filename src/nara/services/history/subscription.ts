@@ -13,7 +13,7 @@
 import pLimit from "p-limit";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isSigned, namesIn, type SyncEvent } from "../../events/sync-event.ts";
-import type { PeerRequestError } from "../../mesh/client.ts";
+import type { PeerResult } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
   type FeedCursor,
@@ -74,8 +74,10 @@ const eventParts = ["own", "latest", "older"] as const;
 /** A poll ends after this time or this many requests, and the next continues from there. */
 const maxPollMs = 30_000;
 const requestsPerPoll = { trusted: 20, untrusted: 4 };
-/** A slow link gets smaller pages after each timeout, down to this size. */
+/** Pages shrink after each timeout, down to this size, and grow again after each quick response. */
 const minPageSize = 50;
+/** A page of twice the size would still arrive well within the timeout of a request. */
+const quickResponseMs = 3000;
 
 export function createSubscription(deps: SubscriptionDeps, peer: string): Subscription {
   const { nara, isChecked } = deps;
@@ -138,15 +140,20 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
     return hasKeys;
   };
 
-  const fail = ({ type }: PeerRequestError): false => {
-    if (type === "timeout") limit = Math.max(minPageSize, Math.floor(limit / 4));
-    return false;
+  const adaptLimit = async <Value>(request: PeerResult<Value>): PeerResult<Value> => {
+    const sentAtMs = clock.monotonicMs();
+    const response = await request;
+    if (!response.ok && response.error.type === "timeout")
+      limit = Math.max(minPageSize, Math.floor(limit / 4));
+    if (response.ok && clock.monotonicMs() - sentAtMs < quickResponseMs)
+      limit = Math.min(maxChanges, 2 * limit);
+    return response;
   };
 
   const readPage = async (parts: readonly FeedPart[], bodies: boolean): Promise<boolean> => {
     const request = { filter: deps.filter(), cursor, parts, limit, bodies };
-    const page = await mesh.client.readFeed(peer, request);
-    if (!page.ok) return fail(page.error);
+    const page = await adaptLimit(mesh.client.readFeed(peer, request));
+    if (!page.ok) return false;
     const events = unpackEvents(page.value.events);
     if (page.value.has_more && !events.length && !page.value.ids?.length) return false;
     const { epoch, start, window_time } = page.value.cursor;
@@ -162,8 +169,8 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
 
   const fetchListed = async (): Promise<boolean> => {
     const keys = listed.slice(0, limit);
-    const found = await mesh.client.lookUpEvents(peer, { greetings: false, keys });
-    if (!found.ok) return fail(found.error);
+    const found = await adaptLimit(mesh.client.lookUpEvents(peer, { greetings: false, keys }));
+    if (!found.ok) return false;
     const events = unpackEvents(found.value.events);
     if (!(await receive(events))) return false;
     listed = listed.slice(Math.max(1, found.value.handled));
