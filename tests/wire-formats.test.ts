@@ -32,11 +32,11 @@ import {
 import { tunnelVersion } from "../src/tunnel/version.ts";
 
 const recorded = {
-  version: 4,
-  handshake: "a2becd135923",
+  version: 5,
+  handshake: "cd05bbfdcbe8",
   frames: "eb1e9be8f9ed",
   relayRequests: "b5395aa53141",
-  serverApi: "08efce1a3c19",
+  serverApi: "eb18cbec95d4",
   meshPaths: "3ea495de09ce",
   changesFeed: "1960209ef78f",
 };

@@ -66,8 +66,12 @@ export interface NaraCommands {
    */
   sendPostcard(text: string): Promise<Result<string, NaraError>>;
 
-  /** Replaces the nara's private note. */
-  writeNote(text: string): Promise<Result<void, NaraError>>;
+  /**
+   * Replaces the nara's private note. A conflicting version stays, unless `replaces` lists it.
+   *
+   * @param replaces the `savedAtMs` of each version to overwrite. By default, that of the note
+   */
+  writeNote(text: string, replaces?: number[]): Promise<Result<void, NaraError>>;
   /** Returns the note. `earlier` is a conflicting version that another device has written. */
   readNote(): Promise<
     Result<{ readonly note: Note | undefined; readonly earlier: Note | undefined }, NaraError>

@@ -1,9 +1,11 @@
 /** The error with which `nara.start` rejects, and the diagnosis of a failed connection. */
 
+import { stalledReason } from "../adapters/mesh/open-tunnel.ts";
 import type { TunnelClient } from "../adapters/mesh/tunnel-client.ts";
 import { serverUnavailable } from "../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaView } from "../app/view/view.ts";
 import { errorText } from "../nara/base/failure.ts";
+import { isStall } from "../nara/runtime/plaza-connection.ts";
 import { connectionErrors } from "../shared/connection-errors.ts";
 
 /**
@@ -55,14 +57,14 @@ export interface ConnectionFailure {
 
 /**
  * Returns why the first connection has failed, or undefined if it is still pending or has
- * succeeded. A nara has two sockets: MQTT to the plaza, and a tunnel for the mesh and for mail.
+ * succeeded. A stalled attempt is repeated until the start times out. A nara has two sockets: MQTT to the plaza, and a tunnel for the mesh and for mail.
  */
 export function findConnectionFailure(
   plaza: PlazaView,
   tunnel: TunnelClient,
 ): ConnectionFailure | undefined {
   const [closeReason, reason] = [tunnel.lastCloseReason(), tunnel.unreachableReason()];
-  if (closeReason === "busy") return undefined;
+  if (closeReason === "busy" || reason === stalledReason) return undefined;
   if (closeReason !== undefined && reason !== undefined) {
     if (tunnel.isErased()) return { code: "erased", reason };
     if (tunnel.nameRefusal() === "taken") return { code: "name-taken", reason };
@@ -76,7 +78,7 @@ export function findConnectionFailure(
 
 /** Returns why the connection to the plaza has failed, or undefined if it has not. */
 export function findPlazaFailure(plaza: PlazaView): ConnectionFailure | undefined {
-  if (plaza.state !== "offline") return undefined;
+  if (plaza.state !== "offline" || isStall(plaza.error)) return undefined;
   const isRefused = plaza.error.code === "refused" && plaza.error.returnCode !== serverUnavailable;
   return {
     code: plaza.isRejected || isRefused ? "rejected" : "unreachable",

@@ -624,10 +624,10 @@ export function createLibraryNara<Custom extends Service>(
       serverUrl === undefined ? notOffered("postcards") : methods.sendPostcard(text),
     syncNow: async () => (lacksSync() ? notOffered("sync") : methods.syncNow()),
     // Without storage, a note can only be stashed with neighbours.
-    writeNote: async (text) =>
+    writeNote: async (text, replaces) =>
       serverUrl === undefined && deps.device === undefined
         ? notOffered("the stash, so a note needs storage")
-        : methods.writeNote(text),
+        : methods.writeNote(text, replaces),
     setSyncEnabled: async (isEnabled) =>
       isEnabled && lacksSync() ? notOffered("sync") : methods.setSyncEnabled(isEnabled),
     acceptInvitation: (link) => methods.acceptInvitation(codeIn(String(link))),

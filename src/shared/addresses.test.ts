@@ -1,6 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { addresses, addressOf, type ViewName, viewAt, withDecodedHash } from "./addresses.ts";
+import {
+  addresses,
+  addressOf,
+  retypedName,
+  type ViewName,
+  viewAt,
+  withCanonicalPath,
+  withDecodedHash,
+} from "./addresses.ts";
 
 test("every view's address resolves back to that view", () => {
   for (const name of Object.keys(addresses) as ViewName[]) {
@@ -9,12 +17,31 @@ test("every view's address resolves back to that view", () => {
   }
 });
 
-test.each(["/mqtt", "/metrics", "/nara", "/nara/", "/nara//game", "/post/a/b", "/Post", "", "//"])(
+test.each(["/mqtt", "/metrics", "/nara", "/nara/", "/nara//game", "/post/a/b", "/posts", "", "//"])(
   "the path %j belongs to no view",
   (path) => {
     expect(viewAt(path)).toBeUndefined();
   },
 );
+
+test("a retyped link leads to its view and its nara", () => {
+  const capitalise = (path: string) => path.replace(/\/./g, (start) => start.toUpperCase());
+  for (const name of (Object.keys(addresses) as ViewName[]).filter((it) => it !== "home"))
+    for (const change of [String, capitalise, (path: string) => path.toUpperCase()])
+      for (const suffix of ["", "/", ".", "),", "/.", "%20"]) {
+        const link = `https://nara.example${change(addressOf(name, "calm-owl-007"))}${suffix}?a#B`;
+        const url = new URL(withCanonicalPath(link, ""));
+        const view = viewAt(url.pathname)!;
+        expect(addressOf(view.name, retypedName(view.subject ?? ""))).toBe(
+          addressOf(name, "calm-owl-007"),
+        );
+        expect([url.pathname, url.search, url.hash]).toEqual([
+          addressOf(name, view.subject),
+          "?a",
+          "#B",
+        ]);
+      }
+});
 
 test("a name with invalid percent-encoding is used literally", () => {
   expect(viewAt("/nara/%E0%")).toEqual({ name: "nara", subject: "%E0%" });

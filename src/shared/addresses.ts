@@ -57,20 +57,38 @@ export const addressOf = (name: ViewName, subject = ""): string =>
   addresses[name].replace(":subject", () => encodeURIComponent(subject));
 
 const patterns = (Object.keys(addresses) as ViewName[]).map(
-  (name) => [name, new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`)] as const,
+  (name) => [name, new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`, "i")] as const,
 );
 
-/** Returns the view whose route matches the path, or undefined if there is none. */
+/** What people and messengers append to a link: slashes, spaces and the punctuation of a sentence. */
+const suffix = /(?<=[^/])(?:[/.,;:!)]|%20){1,8}$/;
+
+/**
+ * Returns the view whose route matches the path, or undefined if there is none. As in a retyped link,
+ * the route may have capitals and a suffix. The subject is returned as it was written.
+ */
 export const viewAt = (path: string): View | undefined => {
   // Some messengers percent-encode the `#` of a link. Accept such a path. The page restores the `#`
   // when it loads.
   const [route = ""] = withDecodedHash(path).split("#");
   for (const [name, pattern] of patterns) {
-    const match = pattern.exec(route);
+    const match = pattern.exec(route) ?? pattern.exec(route.replace(suffix, ""));
     if (match !== null) return { name, subject: match[1] && decodeSubject(match[1]) };
   }
   return undefined;
 };
+
+/** Returns the name that somebody has meant, for use if no nara has exactly the name that was typed. */
+export const retypedName = (subject: string): string =>
+  subject.toLowerCase().replace(/[.,;:!) ]{1,8}$/, "");
+
+/** Returns a URL with the path that the app itself uses for its view. */
+export function withCanonicalPath(address: string, basePath: string): string {
+  const url = new URL(withDecodedHash(address));
+  const view = viewAt(url.pathname.slice(basePath.length));
+  if (view !== undefined) url.pathname = basePath + addressOf(view.name, view.subject);
+  return url.href;
+}
 
 /** Decodes a path parameter. Returns it unchanged if its percent-encoding is invalid. */
 export const decodeSubject = (encoded: string): string => {
@@ -97,6 +115,6 @@ export const portOf = ({ protocol, port }: PageUrl): string =>
   port || (protocol === "https:" ? "443" : "80");
 
 /** Matches the `#` of a link with a secret, if it has been percent-encoded one or more times. */
-const encodedHash = /(?<=\/(?:accept|sign-in|keep))%(25)*23/;
+const encodedHash = /(?<=\/(?:accept|sign-in|keep)\/?)%(25)*23/i;
 
 export const withDecodedHash = (address: string): string => address.replace(encodedHash, "#");

@@ -8,6 +8,8 @@ export interface EmbedSubject {
   /** The host name of the website on which the reader is. */
   readonly site?: string | undefined;
   readonly look?: "bare" | undefined;
+  /** Omits the link of an iframe. */
+  readonly link?: "none";
 }
 
 /**
@@ -33,11 +35,16 @@ const paths = {
 
 export function embedPathOf(
   part: keyof typeof paths,
-  { name, key, site, look }: EmbedSubject,
+  { name, key, site, look, link }: EmbedSubject,
 ): string {
   const path = paths[part].replace("*", () => encodeURIComponent(name));
   const query = String(
-    new URLSearchParams({ ...(key && { key }), ...(site && { site }), ...(look && { look }) }),
+    new URLSearchParams({
+      ...(key && { key }),
+      ...(site && { site }),
+      ...(look && { look }),
+      ...(link && { link }),
+    }),
   );
   return query ? `${path}?${query}` : path;
 }

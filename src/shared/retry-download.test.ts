@@ -18,7 +18,7 @@ test("retries back off, and stop when the signal aborts", async () => {
   await vi.advanceTimersByTimeAsync(3_600_000);
   controller.abort();
   await vi.runAllTimersAsync();
-  expect(attempt.mock.calls.length).toBeLessThan(45);
+  expect(attempt.mock.calls.length).toBeLessThan(3_600_000 / 15_000 + 5);
 });
 
 test("a slow download starts a recovery, which its arrival aborts", async () => {

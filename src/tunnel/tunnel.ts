@@ -341,6 +341,11 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     }
   }
 
+  /** A relay is patient, because a page may be suspended. */
+  function suspectIfWaiting(): void {
+    if (deps.side === "nara" && exchanges.size > servedCount) watchdog.suspect();
+  }
+
   function dispose(): void {
     isClosed = true;
     watchdog.stop();
@@ -367,6 +372,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
         });
         signal?.addEventListener("abort", onAbort);
         sendMessage(exchange, head, body);
+        suspectIfWaiting();
       }),
     receive(bytes) {
       if (isClosed) return;
@@ -374,6 +380,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
       const frame = decodeFrame(bytes);
       if (frame.ok) onFrame(frame.value);
       else close(frame.error);
+      suspectIfWaiting();
     },
     dispose,
   };

@@ -123,7 +123,7 @@ test("a removed friend can neither send mail nor reuse the invitation", async ()
   expect(ben.view().friends.all[0]?.standing).toBe("rejected");
   const code = ana.view().friends.invitations[0]?.code ?? "";
   expect(await during(ben.acceptInvitation(code))).toMatchObject({
-    error: expect.objectContaining({ code: "withdrawn-invitation" }),
+    error: expect.objectContaining({ code: "refused-invitation" }),
   });
   expect(ana.view().friends.all).toEqual([]);
 });

@@ -35,6 +35,8 @@ const closeReasonByCode: Readonly<Record<number, TunnelCloseReason>> = {
   1008: "rejected",
 };
 
+export const stalledReason = "the relay does not respond";
+
 export interface TunnelEndpoint {
   /** `ws://…/tunnel` or `wss://…/tunnel`. */
   readonly url: string;
@@ -68,7 +70,7 @@ export function openTunnel(
   let tunnel: Tunnel | undefined;
   let isClosed = false;
   /** Guards each step of the handshake. The open tunnel has a watchdog of its own. */
-  const watchdog = createWatchdog({ clock, onStalled: () => close("the relay does not respond") });
+  const watchdog = createWatchdog({ clock, onStalled: () => close(stalledReason) });
   const awaitNextStep = (): void => {
     watchdog.feed();
     watchdog.expect();

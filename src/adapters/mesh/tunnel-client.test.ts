@@ -73,6 +73,20 @@ test("reconnectNow skips the backoff delay, once, and not after stop", async () 
   expect(opened).toBe(before + 1);
 });
 
+test("however long the network has been silent, the next attempt comes within 25 seconds", async () => {
+  const clock = createVirtualClock();
+  const openedAtMs: number[] = [];
+  const client = createAlicesClient(clock, () => {
+    openedAtMs.push(clock.monotonicMs());
+    return Object.assign(new EventTarget(), { close: () => {} }) as unknown as WebSocket;
+  });
+  await clock.pass({ hours: 1 });
+  openedAtMs.push(clock.monotonicMs());
+  const gapsMs = openedAtMs.slice(1).map((atMs, index) => atMs - openedAtMs[index]!);
+  expect(Math.max(...gapsMs)).toBeLessThanOrEqual(25_000);
+  expect(client.isLost?.()).toBe(true);
+});
+
 test("the client retries when a busy relay tells it to, and not earlier", async () => {
   const clock = createVirtualClock();
   let opened = 0;

@@ -92,7 +92,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
   const subscriptions: { readonly filter: string; resolve(isGranted: boolean): void }[] = [];
   let firstError: unknown;
   let watchdog: Watchdog | undefined;
-  let hasTimedOut = false;
+  let hasStalled = false;
   let markEnded = (): void => {};
   const ended = new Promise<void>((resolve) => {
     markEnded = resolve;
@@ -103,13 +103,16 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     const [isClosedLocally, wasOpen] = [state === "closing", state === "open"];
     state = "closed";
     watchdog?.stop();
-    const explanation = isClosedLocally
-      ? parseCloseReason(leftReason)
-      : await connection?.explain();
-    const timeout: PlazaError = wasOpen
+    const stall: PlazaError = wasOpen
       ? { code: "silent" }
       : { code: "timeout", address: settings.address };
-    const error = hasTimedOut ? timeout : describeMqttError(firstError);
+    const ownReason = isClosedLocally
+      ? parseCloseReason(leftReason)
+      : hasStalled
+        ? stall
+        : undefined;
+    const explanation = ownReason ?? (await connection?.explain());
+    const error = describeMqttError(firstError);
     markEnded();
     attempt.onClosed({
       error: hasSpecificReturnCode(firstError) ? error : (explanation ?? error),
@@ -165,7 +168,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
   };
 
   const onStalled = (): void => {
-    hasTimedOut = true;
+    hasStalled = true;
     destroy();
   };
 

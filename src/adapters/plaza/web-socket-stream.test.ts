@@ -157,21 +157,22 @@ test("connecting times out after 10 s without CONNACK", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("a ping is sent every 30 s, and its response keeps the connection alive", async () => {
+test("a ping is sent after 15 s of silence, and its response keeps the connection alive", async () => {
   const alice = await join();
   for (let turn = 1; turn <= 4; turn += 1) {
     const ping = alice.nextSent();
-    vi.advanceTimersByTime(30_000);
+    vi.advanceTimersByTime(15_000);
     expect((await ping).cmd).toBe("pingreq");
     alice.deliver({ cmd: "pingresp" });
+    await new Promise(process.nextTick);
   }
   expect(commands(alice).length).toBe(5);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
 });
 
-test("the connection times out after 45 s of silence", async () => {
+test("the connection times out after 25 s of silence", async () => {
   const alice = await join();
-  vi.advanceTimersByTime(44_999);
+  vi.advanceTimersByTime(24_999);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
   vi.advanceTimersByTime(1);
   expect(await alice.closed).toBe("the plaza stopped responding");
@@ -181,7 +182,7 @@ test("the connection times out after 45 s of silence", async () => {
 
 test("the connection stays open while a ping response is queued behind other messages", async () => {
   const alice = await join();
-  vi.advanceTimersByTime(30_000);
+  vi.advanceTimersByTime(20_000);
   for (let count = 0; count < 4; count++) {
     const received = alice.received.length;
     alice.deliver({
@@ -196,7 +197,16 @@ test("the connection stays open while a ping response is queued behind other mes
     vi.advanceTimersByTime(15_000);
     expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
   }
-  vi.advanceTimersByTime(15_000);
+  vi.advanceTimersByTime(10_000);
+  expect(await alice.closed).toBe("the plaza stopped responding");
+});
+
+test("a subscription times out after 10 s without SUBACK", async () => {
+  const alice = await join();
+  const sent = alice.nextSent();
+  void alice.link.subscribe("nara/a");
+  await sent;
+  vi.advanceTimersByTime(10_000);
   expect(await alice.closed).toBe("the plaza stopped responding");
 });
 

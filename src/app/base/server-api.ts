@@ -16,6 +16,7 @@ import * as v from "valibot";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { keySchema, wholeNumber } from "../../nara/base/schemas.ts";
+import { mailLimits } from "./mail-limits.ts";
 import { type ChangedFingerprints, fingerprintsSchema, removalsSchema } from "./removals.ts";
 import { quietHoursSchema, signedMailSchema, timeSchema, tokenSchema } from "./schemas.ts";
 
@@ -85,12 +86,12 @@ export type Notice = (typeof notices)[number];
  * | result | meaning |
  * |---|---|
  * | sent | the mail is in the mailbox, possibly from an earlier request |
- * | full | the mailbox or the server is full, or the sender's quota is used up |
+ * | one of `mailLimits` | the mail was not stored, but may be later |
  * | no-mailbox | the recipient has no mailbox on this server |
  * | rejected | the recipient does not accept mail from this sender |
  * | erased | the recipient's data has been erased from this server |
  */
-export const sendResults = ["sent", "full", "no-mailbox", "rejected", "erased"] as const;
+export const sendResults = ["sent", ...mailLimits, "no-mailbox", "rejected", "erased"] as const;
 export type SendResult = (typeof sendResults)[number];
 
 const pushEndpoint = text(2048);
@@ -190,7 +191,7 @@ export const apiMethods = {
       id: tokenSchema,
       sealed: base64(apiLimits.friendRequestBytes),
     }),
-    result: v.picklist(["sent", "full", "erased"]),
+    result: v.picklist(["sent", "full", "quota", "server-full", "erased"]),
   },
   /**
    * Returns the encrypted invitation behind a short link, or null if it is unknown, withdrawn or

@@ -105,6 +105,13 @@ export const errors = {
     phrase`There's no ${nara} here. Ask your friend to open their nara, then try again.`,
   "expired-invitation": "This invitation has expired. Ask your friend for a new one.",
   "withdrawn-invitation": "This invitation was withdrawn. Ask your friend for a new one.",
+  "refused-invitation": ({ nara }: Named) =>
+    phrase`This invitation doesn't work for you. Each one works once for each person, so ask ${nara} for a new one.`,
+  "inviter-full": ({ nara }: Named) =>
+    phrase`${nara} has reached the limit of friends. Try again once they've made room.`,
+  "mailbox-full": ({ nara }: Named) =>
+    phrase`${nara}'s mailbox is full. Try again once they've been back.`,
+  "mail-quota": "Your network has reached its daily limit for mail. Try again tomorrow.",
   "empty-letter": "Your letter is empty. Write something first.",
   "long-letter": ({ max, excess }: { max: number; excess: number }) =>
     `A letter fits ${max} characters. Shorten yours by ${excess}.`,

@@ -269,6 +269,15 @@ export const inviting = {
   whatFriendsDo: "Friends can send each other sealed letters, even while one of them is away.",
   haveNaraElsewhere:
     "Already have a nara in the app or another browser? Copy this link and paste it there, under Invite a friend › I have an invitation.",
+  alreadyAccepted: <Part>(name: Part) => [
+    "You've already accepted this invitation from ",
+    name,
+    ".",
+  ],
+  worksOnce:
+    "An invitation works once for each person. If your letters aren't delivered, ask for a new one.",
+  noRoom: (max: number) =>
+    `You have ${max} friends, which is the limit. No one can accept your invitations until you remove a friend.`,
   accept: "Accept",
   connecting: "Waiting for a connection…",
   accepting: "Letting your friend know…",
@@ -314,6 +323,10 @@ export const friendship = {
       `This site can't hold mail for ${name}, so yours will only arrive while you're both online.`,
     full: (name: ShownName) =>
       `${name}'s mailbox is full. Your mail will be sent when there's room.`,
+    "too-many-friends": (name: ShownName) =>
+      `${name} has reached the limit of friends. Your mail will be sent when they have room.`,
+    quota: () => "Your network has reached its daily limit for mail. Yours will be sent tomorrow.",
+    "server-full": () => "The server is full. Your mail will be sent when there's room.",
     erased: (name: ShownName) =>
       `${name} has been deleted and can't receive mail any more. You can still read your letters.`,
     rejected: (name: ShownName) =>

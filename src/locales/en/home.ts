@@ -179,6 +179,7 @@ export const notices = {
     `The name ${formerName} was taken, so your nara is now ${name} and has a new look. Everything you made is still here.`,
   blocked: (contact: string | undefined) =>
     `You've been blocked from this site.${contact ? ` If you think this is a mistake, contact ${contact}` : ""}`,
+  twoNotes: "Your note has two versions. Compare them in the notebook.",
   failedPostcard: "One of your postcards hasn't come back.",
   offlineOnPurpose: "You can reconnect it in Settings.",
   nextTryIn: (waitMs: number) => `Retrying in ${duration(waitMs)}.`,

@@ -46,6 +46,8 @@ export const letters = {
   field: "Your letter",
   placeholder: (name: ShownName) => `Dear ${name},`,
   remaining: (count: number) => (count === 1 ? "1 character left" : `${count} characters left`),
+  unsent: "Your unsent letter",
+  discard: "Discard",
   send: "Send",
   sendLetter: "Send letter",
   status: {
@@ -56,6 +58,11 @@ export const letters = {
     delivered: () => "Delivered",
     "no-mailbox": (name) => `It'll arrive when you and ${name} are both online.`,
     full: (name) => `Not sent yet: ${name}'s mailbox is full. Your nara will keep trying.`,
+    "too-many-friends": (name) =>
+      `Not sent yet: ${name} has reached the limit of friends. Your nara will keep trying.`,
+    quota: () =>
+      "Not sent yet: your network has reached its daily limit for mail. Your nara will keep trying.",
+    "server-full": () => "Not sent yet: the server is full. Your nara will keep trying.",
     rejected: (name) => `Not delivered: ${name} wasn't accepting your letters.`,
     unconfirmed: (name) =>
       `Delivery not confirmed: ${name} wasn't accepting your letters. It may still arrive.`,

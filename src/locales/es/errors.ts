@@ -87,6 +87,12 @@ export const errors: typeof english.errors = {
     phrase`Aquí no hay nadie que se llame ${nara}. Pídele que abra su nara e inténtalo de nuevo.`,
   "expired-invitation": "Esta invitación ha caducado. Pide una nueva.",
   "withdrawn-invitation": "Esta invitación se ha retirado. Pide una nueva.",
+  "refused-invitation": ({ nara }) =>
+    phrase`Esta invitación no te sirve. Cada una vale una sola vez por persona, así que pide otra a ${nara}.`,
+  "inviter-full": ({ nara }) =>
+    phrase`${nara} ha llegado al límite de amistades. Inténtalo cuando haya hecho sitio.`,
+  "mailbox-full": ({ nara }) => phrase`${nara} tiene el buzón lleno. Inténtalo cuando haya vuelto.`,
+  "mail-quota": "Tu red ha llegado a su límite diario de correo. Inténtalo mañana.",
   "empty-letter": "La carta está en blanco. Escribe algo primero.",
   "long-letter": ({ max, excess }) => `En una carta caben ${max} caracteres. Quita ${excess}.`,
   "still-on-its-way": "Tu último envío sigue en camino. Inténtalo cuando se entregue.",

@@ -225,6 +225,11 @@ export const inviting: typeof english.inviting = {
     "¿Ya tienes un nara en la app o en otro navegador? Copia este enlace y pégalo allí, en Invitar a alguien › Tengo una invitación.",
   accept: "Aceptar",
   connecting: "Esperando la conexión…",
+  alreadyAccepted: (name) => ["Ya aceptaste esta invitación de ", name, "."],
+  worksOnce:
+    "Cada invitación sirve una sola vez por persona. Si tus cartas no se entregan, pide una nueva.",
+  noRoom: (max) =>
+    `Tienes ${max} amistades, que es el límite. Nadie podrá aceptar tus invitaciones hasta que quites alguna.`,
   accepting: "Avisando a quien te invitó…",
   decline: "Rechazar",
 };
@@ -265,6 +270,10 @@ export const friendship: typeof english.friendship = {
     "no-mailbox": (name) =>
       `Este sitio no puede guardar correo para ${name}, así que el tuyo solo le llegará si coinciden en línea.`,
     full: (name) => `El buzón de ${name} está lleno. Tu correo se enviará cuando haya sitio.`,
+    "too-many-friends": (name) =>
+      `${name} ha llegado al límite de amistades. Tu correo se enviará cuando tenga sitio.`,
+    quota: () => "Tu red ha llegado a su límite diario de correo. El tuyo se enviará mañana.",
+    "server-full": () => "El servidor está lleno. Tu correo se enviará cuando haya sitio.",
     erased: (name) =>
       `Se ha eliminado a ${name} y ya no puede recibir correo. Puedes seguir leyendo las cartas.`,
     rejected: (name) =>

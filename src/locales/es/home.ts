@@ -172,6 +172,7 @@ export const notices: typeof english.notices = {
     `El nombre ${formerName} ya estaba en uso, así que tu nara ahora es ${name} y tiene otro aspecto. Todo lo que has creado sigue aquí.`,
   blocked: (contact) =>
     `Se te ha bloqueado el acceso a este sitio.${contact ? ` Si crees que es un error, contacta con ${contact}` : ""}`,
+  twoNotes: "Tu nota tiene dos versiones. Compáralas en el cuaderno.",
   failedPostcard: "Una de tus postales no ha vuelto.",
   offlineOnPurpose: "Puedes volver a conectarlo en Ajustes.",
   nextTryIn: (waitMs) => `Se reintentará en ${duration(waitMs)}.`,

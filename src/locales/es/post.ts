@@ -42,6 +42,8 @@ export const letters: typeof english.letters = {
   field: "Tu carta",
   placeholder: (name) => `Hola, ${name}:`,
   remaining: (count) => (count === 1 ? "Queda 1 carácter" : `Quedan ${count} caracteres`),
+  unsent: "Tu carta sin enviar",
+  discard: "Descartar",
   send: "Enviar",
   sendLetter: "Enviar carta",
   status: {
@@ -52,6 +54,11 @@ export const letters: typeof english.letters = {
     delivered: () => "Entregada",
     "no-mailbox": (name) => `Llegará cuando coincidas en línea con ${name}.`,
     full: (name) => `Aún sin enviar: ${name} tiene el buzón lleno. Tu nara seguirá intentándolo.`,
+    "too-many-friends": (name) =>
+      `Aún sin enviar: ${name} ha llegado al límite de amistades. Tu nara seguirá intentándolo.`,
+    quota: () =>
+      "Aún sin enviar: tu red ha llegado a su límite diario de correo. Tu nara seguirá intentándolo.",
+    "server-full": () => "Aún sin enviar: el servidor está lleno. Tu nara seguirá intentándolo.",
     rejected: (name) => `No entregada: ${name} no aceptaba tus cartas.`,
     unconfirmed: (name) =>
       `Entrega sin confirmar: ${name} no aceptaba tus cartas. Puede que aún llegue.`,

@@ -22,6 +22,8 @@ export interface StallLimits {
 /** Their sum leaves five seconds to reconnect, so that a stall lasts half a minute at most. */
 export const stallLimits: StallLimits = { idleMs: 15_000, timeoutMs: 10_000 };
 
+/** The silence after which a peer that owes a response is probed. */
+const suspiciousMs = 5000;
 const maxLatenessMs = 1000;
 
 export interface Watchdog {
@@ -29,6 +31,8 @@ export interface Watchdog {
   feed(): void;
   /** Starts the timeout, unless a response is already expected. */
   expect(): void;
+  /** Probes sooner, unless something arrives. Call it while a response may legitimately be slow. */
+  suspect(): void;
   stop(): void;
 }
 
@@ -46,13 +50,14 @@ export interface WatchdogDeps {
 export function createWatchdog(deps: WatchdogDeps): Watchdog {
   const { clock, limits = () => stallLimits } = deps;
   let state: "idle" | "due" | "overdue" | "stopped" = "idle";
-  let fedAtMs = clock.monotonicMs();
+  let probeAtMs = clock.monotonicMs() + limits().idleMs;
+  let firesAtMs = 0;
   let cancelTimer: Cancel | undefined;
 
   const enter = (next: typeof state, delayMs: number): void => {
     cancelTimer?.();
     state = next;
-    const firesAtMs = clock.monotonicMs() + delayMs;
+    firesAtMs = clock.monotonicMs() + delayMs;
     cancelTimer = clock.after(delayMs, () => check(clock.monotonicMs() - firesAtMs));
   };
 
@@ -62,8 +67,8 @@ export function createWatchdog(deps: WatchdogDeps): Watchdog {
   };
 
   const check = (latenessMs: number): void => {
-    const { idleMs, timeoutMs } = limits();
-    const restMs = fedAtMs + idleMs - clock.monotonicMs();
+    const { timeoutMs } = limits();
+    const restMs = probeAtMs - clock.monotonicMs();
     if (state === "idle" && restMs > 0) enter("idle", restMs);
     else if (state === "idle") {
       enter("due", timeoutMs);
@@ -78,11 +83,15 @@ export function createWatchdog(deps: WatchdogDeps): Watchdog {
   enter("idle", limits().idleMs);
   return {
     feed() {
-      fedAtMs = clock.monotonicMs();
+      probeAtMs = clock.monotonicMs() + limits().idleMs;
       if (state !== "stopped") state = "idle";
     },
     expect() {
       if (state === "idle") enter("due", limits().timeoutMs);
+    },
+    suspect() {
+      probeAtMs = Math.min(probeAtMs, clock.monotonicMs() + suspiciousMs);
+      if (state === "idle" && probeAtMs < firesAtMs) enter("idle", suspiciousMs);
     },
     stop,
   };

@@ -10,6 +10,7 @@ import type {
   Clock,
   Plaza,
   PlazaClosed,
+  PlazaError,
   PlazaFrame,
   PlazaLink,
   PlazaQos,
@@ -50,6 +51,9 @@ const reconnectDelayS = { min: 5, choices: 30 };
 const stalledDelayS = { min: 1, choices: 3 };
 /** A subscription is attempted up to three times (presence-and-life.md §1). */
 const subscribeBackoff = { firstMs: 1000, maxRetries: 2 };
+
+/** Returns whether a watchdog has ended the connection. */
+export const isStall = ({ code }: PlazaError): boolean => code === "timeout" || code === "silent";
 
 /** The connection to the MQTT broker, which reconnects automatically. */
 export interface PlazaConnection {
@@ -159,8 +163,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
           if (state.state !== "waiting") setState({ state: "waiting", address });
           return;
         }
-        const hasStalled = closed.error.code === "timeout" || closed.error.code === "silent";
-        const { min, choices } = hasStalled ? stalledDelayS : reconnectDelayS;
+        const { min, choices } = isStall(closed.error) ? stalledDelayS : reconnectDelayS;
         const delayMs = 1000 * (min + Math.floor(random.fraction() * choices));
         lostAtMs ??= wallMs();
         const nextTryAtMs = wallMs() + delayMs;

@@ -12,6 +12,7 @@
  */
 
 import * as v from "valibot";
+import { type MailLimit, maxFriends } from "../../app/base/mail-limits.ts";
 import {
   type ApiMethod,
   type ApiParams,
@@ -139,7 +140,7 @@ export function createMailHandlers(
     caller: ApiCaller,
     { to, id, ticket, sealed }: OutgoingMail,
     { mailbox }: StoredMailbox,
-  ): Promise<WriteResult | "rejected" | "erased"> => {
+  ): Promise<WriteResult | MailLimit | "rejected" | "erased"> => {
     const nowMs = msOf(clock.nowNs());
     const sender = caller.key;
     if (mailbox.muted.includes(sender)) return "rejected";
@@ -157,6 +158,9 @@ export function createMailHandlers(
     // still pending.
     if (!listed.has(sender) && !hasTicket && !pendingSenders.includes(sender)) return "rejected";
     if (pending.includes(`${to} ${slot}`)) return storeDuplicate(to, slot, sealed);
+    // Whoever has mail pending will become a friend when the recipient fetches it.
+    const friends = new Set([...listed, ...pendingSenders.filter((key) => key !== "request")]);
+    if (!friends.has(sender) && friends.size >= maxFriends) return "too-many-friends";
     const isFull =
       pending.length >= limits.mail.mailbox ||
       pendingSenders.filter((key) => key === sender).length >= limits.mail.sender ||
@@ -168,7 +172,7 @@ export function createMailHandlers(
   const storeFriendRequest = async (
     caller: ApiCaller,
     { to, id, sealed }: ApiParams<"mail.sendFriendRequest">,
-  ): Promise<WriteResult | "erased"> => {
+  ): Promise<WriteResult | "quota" | "server-full" | "erased"> => {
     const slot = `request ${caller.key} ${id}`;
     const pending = (await mails.list(`${to} `)).filter((key) => key.startsWith(`${to} request `));
     if (pending.includes(`${to} ${slot}`)) return storeDuplicate(to, slot, sealed);
@@ -182,9 +186,12 @@ export function createMailHandlers(
     const value = encodeMail(slot, sealed);
     // The store would discard mail for an erased key, but report it as stored.
     if (deps.erasures.hasKey(to)) return "erased";
-    return quota.write("mail", growthOf(undefined, value), () =>
-      mails.create(`${to} ${slot}`, value),
-    );
+    let limit: "quota" | "server-full" = "quota";
+    const result = await quota.write("mail", growthOf(undefined, value), () => {
+      limit = "server-full";
+      return mails.create(`${to} ${slot}`, value);
+    });
+    return result === "full" ? limit : result;
   };
 
   /** A block may name only the sender's name, which its own mailbox holds. */
@@ -277,7 +284,7 @@ export function createMailHandlers(
       if (!caller.mayRequest(limits.cost.lookUp)) return err("unavailable");
       const result = await enqueue(request.to, () => storeFriendRequest(caller, request));
       if (result === "failed") return err("unavailable");
-      if (result === "full" || result === "erased") return ok(result);
+      if (result !== "stored" && result !== "exists") return ok(result);
       caller.waitUntil(notifications.send(request.to));
       return ok("sent");
     },

@@ -66,7 +66,7 @@ test("oEmbed returns an iframe for the link to a nara", async () => {
     width: 320,
     height: 240,
     html: expect.stringMatching(
-      /^<iframe src="https:\/\/nara\.example\/embed\/r%C3%ADo-7" [^<>]*><\/iframe>$/,
+      /^<iframe src="https:\/\/nara\.example\/embed\/r%C3%ADo-7\?link=none" [^<>]*><\/iframe>$/,
     ),
     thumbnail_url: "https://nara.example/card/r%C3%ADo-7.png",
   });

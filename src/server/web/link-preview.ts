@@ -108,7 +108,7 @@ export async function handleOembed(
   const nara = await findNara(name);
   const title = publicName(nara ?? { name });
   // Editors store the response, so it must keep meaning this nara.
-  const subject = { name, key: nara?.publicKey && shortKeyOf(nara.publicKey) };
+  const subject = { name: nara?.name ?? name, key: nara?.publicKey && shortKeyOf(nara.publicKey) };
   // The iframe fills the column. Editors that strip its style pass the column's width as `maxwidth`.
   const maxWidth = parsePixels(query.get("maxwidth"));
   const width = maxWidth ?? iframeSize.width;
@@ -128,9 +128,9 @@ export async function handleOembed(
       height,
       // WordPress hides an iframe that comes with a blockquote.
       html:
-        `<iframe src="${escapeHtml(origin + embedPathOf("frame", subject))}" title="${escapeHtml(title)}" ` +
+        `<iframe src="${escapeHtml(origin + embedPathOf("frame", { ...subject, link: "none" }))}" title="${escapeHtml(title)}" ` +
         `width="${width}" height="${height}" style="${style}" frameborder="0" ` +
-        `sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>`,
+        `sandbox="allow-scripts"></iframe>`,
       thumbnail_url: origin + embedPathOf("png", subject),
       thumbnail_width: cardPixels.width,
       thumbnail_height: cardPixels.height,

@@ -12,7 +12,7 @@ import {
   type StaticFile,
   toStaticFile,
 } from "../../relay/web/static-pages.ts";
-import type { View } from "../../shared/addresses.ts";
+import { retypedName, type View } from "../../shared/addresses.ts";
 import { asShownName, type NamedNara, publicName } from "../../shared/display-name.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { withBothSpellings } from "./domains.ts";
@@ -47,21 +47,24 @@ export function createServerPages(
   const headers = iframeHeaders(built, embedders, publicUrl);
   const originOf = (request: HonoRequest): string => publicUrl ?? requestedOrigin(request);
 
+  const findAsRetyped = async (name: string): Promise<NamedNara | undefined> =>
+    (await findNara(name)) ??
+    (retypedName(name) === name ? undefined : findNara(retypedName(name)));
   const findInTime = (name: string): Promise<NamedNara | undefined> =>
     new Promise((resolve, reject) => {
       const cancel = clock.after(lookUpTimeoutMs, () => resolve(undefined));
-      findNara(name).catch(ignoreStoreError).then(resolve, reject).finally(cancel);
+      findAsRetyped(name).catch(ignoreStoreError).then(resolve, reject).finally(cancel);
     });
 
   /** Caches the page of each view, because compressing it takes 0.2 ms. */
   const views = new LRUCache<string, StaticFile>({ max: 200 });
-  const pageOf = async (view: View, origin: string): Promise<StaticFile> => {
-    const { name, subject } = viewInPreview(view);
-    const shownName =
-      subject === undefined
-        ? asShownName("")
-        : publicName((await findInTime(subject)) ?? { name: subject });
-    const key = JSON.stringify([name, subject, shownName, origin]);
+  const pageOf = async (typed: View, origin: string): Promise<StaticFile> => {
+    const { name, subject } = viewInPreview(typed);
+    const nara =
+      subject === undefined ? undefined : ((await findInTime(subject)) ?? { name: subject });
+    const view = { name, subject: nara?.name };
+    const shownName = nara === undefined ? asShownName("") : publicName(nara);
+    const key = JSON.stringify([view, shownName, origin]);
     const page =
       views.get(key) ??
       toStaticFile(Buffer.from(withLinkPreview(built.indexHtml, view, origin, shownName)));

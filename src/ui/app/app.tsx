@@ -9,7 +9,7 @@ import { render } from "solid-js/web";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { addressOf } from "../../shared/addresses.ts";
-import { collectLedger, followUpdates, onSaveState } from "../../worker/page/app-updates.ts";
+import { collectLedger, followUpdates } from "../../worker/page/app-updates.ts";
 import type { Installer } from "../browser/installer.ts";
 import { createSessionStorage } from "../browser/page-storage.ts";
 import { Boundary, Deferred } from "../components/boundary.tsx";
@@ -23,7 +23,7 @@ import {
   usePage,
 } from "../context/page-context.ts";
 import { PageProvider } from "../context/page-provider.tsx";
-import { guardNote } from "../features/notebook/note-status.ts";
+import { guardUnstoredText, openNoteDraft } from "../features/notebook/note-status.ts";
 import { applyAura, setThemeColour } from "../naras/apply-aura.ts";
 import type { Creatures } from "../naras/creatures.ts";
 import { writeLastAppearance } from "../naras/last-appearance.ts";
@@ -73,7 +73,7 @@ function retainFocus(root: HTMLElement): void {
 
 export const App = (props: AppProps) => {
   const context = createPageContext(props.host, props.catalogue, props.installer, props.creatures);
-  guardNote(context);
+  guardUnstoredText(context);
   clearOnSignOut(context);
   setUpUpdates(context);
   createEffect(createTakeOver(context.client, document));
@@ -137,8 +137,8 @@ const Screen = ({ startingScreen }: Pick<AppProps, "startingScreen">) => {
 };
 
 /**
- * Reloads the page when a new build is available, and preserves the user's drafts and the nara's
- * ledger across the reload (docs/explanation/browser.md).
+ * Reloads the page when a new build is available, and preserves the nara's ledger
+ * across the reload (docs/explanation/browser.md).
  */
 function setUpUpdates(page: PageContext): void {
   const { client, startQueue } = page;
@@ -157,7 +157,7 @@ function setUpUpdates(page: PageContext): void {
     },
   });
   void started.then(async () => {
-    preserveDrafts(page);
+    adoptSessionDrafts(page);
     void handOverCache(page);
     const dump = await collectLedger();
     if (dump !== undefined) await client.request("importEvents", [dump]);
@@ -171,31 +171,17 @@ async function handOverCache({ client, pageStorage }: PageContext): Promise<void
     pageStorage.write("known-looks", undefined);
 }
 
-/**
- * Restores the drafts that the previous page saved in session storage, and saves the current
- * drafts before a reload or a login. Drafts of letters are not handled here, because they are
- * always persisted.
- */
-function preserveDrafts({ client, ...page }: PageContext): void {
-  const [note, setNote] = page.noteDraft;
-  const [postcard, setPostcard] = page.postcardDraft;
+/** Takes over the drafts that a page of an earlier release has saved before updating itself. */
+function adoptSessionDrafts({ client, drafts }: PageContext): void {
   const session = createSessionStorage();
-  const keyOf = (name: string): string => `draft:${client.view.me.id}:${name}`;
-  const save = (name: string, text: string): boolean => session.write(keyOf(name), text);
-  const read = (name: string): string | undefined => session.read(keyOf(name));
-
-  const text = read("note");
-  if (text !== undefined) setNote({ text, basedOn: read("note-base") ?? "" });
-  setPostcard(read("postcard") ?? postcard());
-  session.clearExcept([]);
-
-  onSaveState(() => {
-    if (postcard() !== "") save("postcard", postcard());
-    const draft = note();
-    // Once the draft is in session storage, clear it from memory. A draft in memory would make the
-    // browser ask for confirmation before the reload.
-    if (draft && save("note-base", draft.basedOn) && save("note", draft.text)) setNote(undefined);
+  const [postcard, note] = ["postcard", "note", "note-base"].map((name) => {
+    const key = `draft:${client.view.me.id}:${name}`;
+    const text = session.read(key);
+    session.write(key, undefined);
+    return text;
   });
+  if (postcard !== undefined) drafts.open({ kind: "postcard" }).set(postcard);
+  if (note !== undefined) openNoteDraft(drafts).set({ text: note });
 }
 
 /**
@@ -209,12 +195,12 @@ const retainedValues = ["language", "guest-kept"];
  * Clears the page's state and reloads after the user has signed out. Runs in every tab. The host
  * has already cleared its database.
  */
-function clearOnSignOut({ client, pageStorage, noteDraft: [, setNoteDraft] }: PageContext): void {
+function clearOnSignOut({ client, pageStorage }: PageContext): void {
   createEffect(() => {
     const host = client.host();
     if (host.status !== "signed-out") return;
-    setNoteDraft(undefined);
     pageStorage.clearExcept(retainedValues);
+    createSessionStorage().clearExcept([]);
     // Pass `isErased` in `history.state`, which survives the reload without leaving anything in
     // storage.
     const isErased = host.isErased && client.offers("erasure");

@@ -6,7 +6,7 @@
  * runtime, then Home once the nara can be shown, and the MQTT client while the nara starts.
  */
 import { children, createRoot, createSignal } from "solid-js";
-import { withDecodedHash } from "../../shared/addresses.ts";
+import { withCanonicalPath, withDecodedHash } from "../../shared/addresses.ts";
 import { tryDownload, watchDownload } from "../../shared/retry-download.ts";
 import { findInvitationCode } from "../../shared/secret-reader.ts";
 import { mainWorkerName } from "../../worker/base/worker-names.ts";
@@ -19,11 +19,12 @@ import { createPageStorage } from "../browser/page-storage.ts";
 import { takeUrlBeforeLogin } from "../connection/proxy-login.ts";
 import { createCreatures, createLandscapeMotion } from "../naras/creatures.ts";
 import { readLastAppearance } from "../naras/last-appearance.ts";
-import { isSignInAddress } from "../navigation/page-address.ts";
+import { basePath, isSignInAddress, usesHashRouting } from "../navigation/page-address.ts";
 import { type EarlyNara, nextPreview } from "./preview.ts";
 import { StartingScreen } from "./starting-screen.tsx";
 
-const address = withDecodedHash(takeUrlBeforeLogin() ?? location.href);
+const opened = takeUrlBeforeLogin() ?? location.href;
+const address = usesHashRouting ? withDecodedHash(opened) : withCanonicalPath(opened, basePath);
 if (address !== location.href) history.replaceState(history.state, "", address);
 
 // Created first, because the browser may fire `beforeinstallprompt` before the page is rendered.

@@ -14,7 +14,6 @@ import {
   retryDownload,
   watchDownload,
 } from "../../shared/retry-download.ts";
-import { saveAndReload } from "../../worker/page/app-updates.ts";
 import { openWorkerEarly } from "../../worker/page/early-worker.ts";
 
 const maxReloads = 4;
@@ -46,7 +45,7 @@ async function repairAndReload(isBroken: () => boolean): Promise<void> {
   // At the limit, start a new count, but leave the next reload to the user.
   const mayReload = reloads < maxReloads;
   sessionStorage.setItem(reloadsKey, String(mayReload ? reloads + 1 : 0));
-  if (mayReload) saveAndReload();
+  if (mayReload) location.reload();
 }
 
 /** Adds a notice to the static splash screen. Later screens report failures themselves. */
@@ -57,7 +56,7 @@ function showNotice(): void {
   notice.textContent = texts.notLoaded;
   const button = document.createElement("button");
   button.textContent = texts.reload;
-  button.onclick = saveAndReload;
+  button.onclick = () => location.reload();
   document.querySelector(".splash noscript")?.after(notice, button);
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isInAppBrowser } from "./installer.ts";
+import { isInAppBrowser, isInstalledWebKitApp } from "./installer.ts";
 
 const ios = "Mozilla/5.0 (iPhone; CPU iPhone OS 18_1 like Mac OS X) AppleWebKit/605.1.15";
 const android = (mark = "") =>
@@ -23,3 +23,16 @@ test.each([
 ])("%s is a real browser", (userAgent) => {
   expect(isInAppBrowser(userAgent)).toBe(false);
 });
+
+test.each([
+  [{ standalone: true }, false, true],
+  [{ standalone: false }, true, true],
+  [{ standalone: false }, false, false],
+  [{}, true, false],
+])(
+  "with %j and the media query %s, being Apple's installed app is %s",
+  (navigator, matches, is) => {
+    const page = { navigator, matchMedia: () => ({ matches }) };
+    expect(isInstalledWebKitApp(page as unknown as Window)).toBe(is);
+  },
+);

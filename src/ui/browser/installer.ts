@@ -82,7 +82,9 @@ export const isInAppBrowser = (userAgent: string): boolean =>
     userAgent,
   );
 
+/** In an installed app on iOS, the media query can be false (WebKit bug 264218). */
 const isStandalone = (page: Window): boolean =>
+  ("standalone" in page.navigator && page.navigator.standalone === true) ||
   page.matchMedia("(display-mode: standalone)").matches;
 
 /** Only browsers on iOS, and Safari on a Mac, define `navigator.standalone`. */

@@ -5,6 +5,8 @@
 
 export interface PageStorage {
   read(name: string): string | undefined;
+  /** Returns the names of all values, including those that other tabs have written. */
+  names(): readonly string[];
   /**
    * Stores a value, or deletes it if `text` is undefined. Returns false if storage is denied or
    * full.
@@ -52,6 +54,7 @@ export function createPageStorage(page: {
         return undefined;
       }
     },
+    names: () => Object.keys(readAll()),
     write,
     clearExcept(names) {
       for (const name of [...seen.keys(), ...Object.keys(readAll())])

@@ -16,7 +16,6 @@ import {
 import { Dynamic } from "solid-js/web";
 import type { Language } from "../../locales/languages.ts";
 import { tryDownload } from "../../shared/retry-download.ts";
-import { saveAndReload } from "../../worker/page/app-updates.ts";
 import { createPacedList } from "../base/paced.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
@@ -81,7 +80,7 @@ const Notice = (props: NoticeProps) => {
           </button>
           {" · "}
         </Show>
-        <button type="button" class="link" onClick={saveAndReload}>
+        <button type="button" class="link" onClick={() => location.reload()}>
           {texts.reload}
         </button>
       </p>

@@ -22,7 +22,7 @@ export const Creature = (props: CreatureProps) => {
   const { creatures } = useDisplay();
   const element = (<span class="creature" aria-hidden="true" />) as HTMLElement;
   const creature = creatures.add(element);
-  element.addEventListener("pointerdown", creature.pat);
+  element.addEventListener("pointerup", creature.pat);
   createEffect(() =>
     creature.show(props.appearance, props.asleep ? "asleep" : (props.mood ?? "awake")),
   );

@@ -4,6 +4,7 @@
  */
 
 import { Show } from "solid-js";
+import { isOverLimit } from "../../app/base/mail-limits.ts";
 import type { FriendView } from "../../app/view/view.ts";
 import { isServerBusy } from "../connection/connection-status.ts";
 import { useFriendName } from "../contacts/friend-names.ts";
@@ -22,7 +23,7 @@ export const MailErrorNotice = (props: { readonly friend: FriendView }) => {
     const { mailbox } = client.view.friends;
     const state = props.friend.lastSentState;
     if (props.friend.standing === "rejected") return "rejected";
-    if (state === "no-mailbox" || state === "full" || state === "erased") return state;
+    if (state === "no-mailbox" || isOverLimit(state) || state === "erased") return state;
     if (mailbox === "full") return "serverFull";
     if (isServerBusy(client.view)) return "busy";
     return mailbox === "open" ? undefined : mailbox;

@@ -6,16 +6,14 @@
  * On a first visit, the form comes before this code, so the user may have to open the link again.
  */
 import { reconnectPath } from "../../shared/proxies.ts";
-import { saveState } from "../../worker/page/app-updates.ts";
 import { createSessionStorage } from "../browser/page-storage.ts";
 import { homeHref } from "../navigation/page-address.ts";
 
 const storageKey = "url-before-login";
 
 export function leaveForLogin(): void {
-  saveState();
   createSessionStorage().write(storageKey, location.href);
-  // The Back button may revive this page, but only a new one restores the saved state.
+  // The Back button may revive this page, but only a new one returns to the stored URL.
   addEventListener("pageshow", () => location.reload());
   location.assign(homeHref + reconnectPath);
 }

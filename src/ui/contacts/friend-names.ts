@@ -10,6 +10,7 @@ import { type Accessor, createMemo } from "solid-js";
 import type { BlockedView } from "../../app/services/friends/friends-view.ts";
 import type { FriendView, NaraCard } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
+import { retypedName } from "../../shared/addresses.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 import { usePage } from "../context/page-context.ts";
 import type { NaraNames } from "../naras/names.ts";
@@ -59,18 +60,20 @@ interface ResolvedSubject {
 }
 
 /**
- * Resolves a route parameter: a friend's key, or a name. Once it has led to a friend, it follows
+ * Resolves a route parameter: a friend's key, or a name, which may be retyped. Once it has led to a friend, it follows
  * that key, whoever holds the name later. The name remains after the friend has been removed.
  */
 export function resolveSubject(
-  view: FriendsAndNeighbours,
+  view: FriendsAndNeighbours & Partial<Pick<NaraView, "me">>,
   subject: string,
   before?: ResolvedSubject,
 ): ResolvedSubject {
   const known = before?.subject === subject ? before : undefined;
-  const wanted = known?.key ?? subject;
-  const nara = findFriend(view, wanted) ?? findBlocked(view, wanted);
-  if (nara === undefined) return known ?? { subject, name: subject };
+  const find = (wanted: string) => findFriend(view, wanted) ?? findBlocked(view, wanted);
+  const isExact = [view.me, ...view.neighbours].some((nara) => nara?.name === subject);
+  const name = isExact ? subject : retypedName(subject);
+  const nara = known?.key === undefined ? (find(subject) ?? find(name)) : find(known.key);
+  if (nara === undefined) return known?.key === undefined ? { subject, name } : known;
   return { subject, name: nara.name, key: nara.key };
 }
 

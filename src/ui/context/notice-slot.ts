@@ -30,6 +30,7 @@ const notices = [
   "request",
   "present",
   "postcard",
+  "note",
 ] as const;
 /** Once a question is shown, no other question replaces it. */
 const questions = ["name", "notifications", "recovery", "install"] as const;

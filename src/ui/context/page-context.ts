@@ -21,8 +21,13 @@ import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { NameResolver } from "../../shared/display-name.ts";
 import { listen } from "../base/scoped.ts";
 import { afterNextFrame, createStartQueue, type StartQueue } from "../base/start-queue.ts";
+import { createDrafts, type Drafts } from "../browser/drafts.ts";
 import { createInstaller, type Installer } from "../browser/installer.ts";
-import { createPageStorage, type PageStorage } from "../browser/page-storage.ts";
+import {
+  createPageStorage,
+  createSessionStorage,
+  type PageStorage,
+} from "../browser/page-storage.ts";
 import {
   createNaraClient,
   type NaraClient,
@@ -73,10 +78,7 @@ export interface PageContext extends DisplayContext {
   readonly missedIds: Signal<ReadonlySet<string>>;
   /** Those among them that the user has answered. */
   readonly answeredIds: Signal<ReadonlySet<string>>;
-  /** Held here so that the draft survives closing the notebook. */
-  readonly noteDraft: Signal<NoteDraft | undefined>;
-  /** Held here so that the draft survives navigation to other views. */
-  readonly postcardDraft: Signal<string>;
+  readonly drafts: Drafts;
   /** The sign-in that the page confirms, until the user dismisses the notice. */
   readonly lastSignIn: Signal<CompletedSignIn | undefined>;
   /** The link codes that this page has uploaded the soul for, and that have not expired. */
@@ -98,13 +100,6 @@ export interface CompletedSignIn {
   readonly restored: SyncView["restored"] | undefined;
   /** Why the data of a backup could not be restored. */
   readonly error: string | undefined;
-}
-
-/** Unsaved text in the notebook. */
-export interface NoteDraft {
-  readonly text: string;
-  /** The saved text on which the draft is based, for detecting concurrent changes. */
-  readonly basedOn: string;
 }
 
 /** Reactive boolean flags that are persisted in local storage. */
@@ -221,12 +216,29 @@ export const createPageContext = (
     absence: createSignal<Absence>(),
     missedIds: createSignal<ReadonlySet<string>>(new Set()),
     answeredIds: createSignal<ReadonlySet<string>>(new Set()),
-    noteDraft: createSignal<NoteDraft>(),
-    postcardDraft: createSignal(""),
+    drafts: trackDrafts(client, pageStorage),
     lastSignIn: trackSignIn(client),
     sentCodes: new Set(),
   };
 };
+
+/** Creates the drafts of the nara that is running, or else of the one that ran last. */
+function trackDrafts(client: NaraClient, storage: PageStorage): Drafts {
+  const owner = createMemo(
+    (last: string) => (client.host().status === "running" ? client.view.me.publicKey : last),
+    "",
+  );
+  const drafts = createDrafts({
+    storage,
+    session: createSessionStorage(),
+    owner,
+    nowMs: client.nowMs,
+  });
+  listen(window, "storage", drafts.refresh);
+  // A frozen page gets no storage events.
+  listen(document, "visibilitychange", drafts.refresh);
+  return drafts;
+}
 
 /** Holds the latest sign-in, and completes it once the nara has looked for its online backup. */
 function trackSignIn(client: NaraClient): Signal<CompletedSignIn | undefined> {

@@ -21,6 +21,7 @@ import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { publicName, type ShownName } from "../../shared/display-name.ts";
 import { embedPathOf } from "../../shared/embed-paths.ts";
 import { defaultAura } from "../../shared/tokens.ts";
+import { siteOfFrame } from "../browser/embedder.ts";
 import creatureStyles from "../components/creature.css?inline";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
 import { createStage, writeWords } from "../features/scene/stage.ts";
@@ -29,13 +30,7 @@ import { applyAura } from "../naras/apply-aura.ts";
 import { createCreatures } from "../naras/creatures.ts";
 import frameStyles from "./frame.css?inline";
 import { actionDurationMs, playAction, wordsOf } from "./frame-actions.ts";
-import {
-  type CardContent,
-  followHostPage,
-  languageOfFrame,
-  postToHostPage,
-  siteOfFrame,
-} from "./host-page.ts";
+import { type CardContent, followHostPage, languageOfFrame, postToHostPage } from "./host-page.ts";
 import { followWhileInView, sendPat } from "./shown-nara.ts";
 
 /** How long the reaction to a pat is shown. */
@@ -57,6 +52,11 @@ const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const query = new URLSearchParams(location.search);
 const subject = { name, key: query.get("key") ?? undefined };
 const isBare = query.get("look") === "bare";
+/**
+ * Editors such as WordPress replace the sandbox of an oEmbed iframe with one that forbids links, which
+ * the iframe cannot detect. WordPress also appends a secret, which marks the iframes of older posts.
+ */
+const hasLink = query.get("link") !== "none" && !location.hash.startsWith("#?secret=");
 const isReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
 const [main, button, body, bubble] = [
   find("main"),
@@ -67,7 +67,7 @@ const [main, button, body, bubble] = [
 const creatures = createCreatures(window);
 const creature = creatures.add(body);
 document.documentElement.lang = language;
-find<HTMLAnchorElement>("a").href = embedPathOf("profile", subject);
+if (hasLink) find<HTMLAnchorElement>("a").href = embedPathOf("profile", subject);
 showName(publicName({ name }));
 const styles = new CSSStyleSheet();
 styles.replaceSync(creatureStyles + thingStyles + frameStyles);
@@ -180,7 +180,7 @@ function createPlayer() {
     if (reactionTimer === undefined) writeWords(bubble, words);
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = isConnected ? mood : texts.noConnection;
-    find("#visit").textContent = latest === null ? "" : texts.visit;
+    find("#visit").textContent = latest === null || !hasLink ? "" : texts.visit;
     news = String(words) || mood;
     report();
     if (isNew) play(last.action);

@@ -93,10 +93,6 @@ export function followHostPage(
   });
 }
 
-/** Returns the host name of the website that embeds an iframe, if the browser reveals it. */
-export const siteOfFrame = ({ document: { referrer } }: Window): string | undefined =>
-  (referrer && new URL(referrer).hostname) || undefined;
-
 /**
  * Posts the status text and the height to the host page. The first message makes the host page
  * reveal the iframe.

@@ -8,6 +8,7 @@
  * together with the first code, and adding a query loads a new document.
  */
 
+import { embedderOrigin, webOriginOf } from "../browser/embedder.ts";
 import { linkWithSecret } from "./page-address.ts";
 
 /** Where a kept nara comes from. */
@@ -20,12 +21,13 @@ export interface Website {
 }
 
 /** Opens the app in a new window. Must be called during a click. */
-export function openKeepLink({ document, location }: Window, code: string): void {
+export function openKeepLink(frame: Window, code: string): void {
+  const { document, location } = frame;
   const own = new URLSearchParams(location.search);
   const url = new URL(linkWithSecret("keep", code));
   url.search = String(
     new URLSearchParams({
-      site: webOriginOf(document.referrer) ?? "",
+      site: embedderOrigin(frame) ?? "",
       host: own.get("host") ?? "",
       key: own.get("key") ?? "",
     }),
@@ -51,6 +53,3 @@ export function websiteIn(query: string): Website {
     key: fields.get("key") || undefined,
   };
 }
-
-const webOriginOf = (url: string): string | undefined =>
-  /^https?:\/\//.test(url) && URL.canParse(url) ? new URL(url).origin : undefined;

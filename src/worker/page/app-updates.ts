@@ -24,8 +24,6 @@ export type ToServiceWorker =
   /** The service worker responds on the port that is transferred with this message. */
   | { readonly type: "collect-memories" };
 
-const saveStateEvent = "nara-save-state";
-
 /** Nobody waits for an update, and each attempt may download a whole build. */
 const updateBackoff = { firstMs: 1000, maxMs: 120_000 };
 /** With that backoff, this many attempts take 15 s. */
@@ -48,17 +46,6 @@ const findRegistration = async (): Promise<ServiceWorkerRegistration | undefined
 
 const post = (worker: ServiceWorker | null, message: ToServiceWorker): void =>
   worker?.postMessage(message);
-
-/** Adds a synchronous listener that saves state for the page that will replace this one. */
-export const onSaveState = (listener: () => void): void =>
-  addEventListener(saveStateEvent, listener);
-
-export const saveState = (): void => void dispatchEvent(new Event(saveStateEvent));
-
-export function saveAndReload(): void {
-  saveState();
-  location.reload();
-}
 
 export interface UpdateDeps {
   /**
@@ -92,7 +79,7 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   // service worker is installed.
   let isInstalled = Boolean(serviceWorkers.controller ?? (await findRegistration())?.active);
   serviceWorkers.addEventListener("controllerchange", () => {
-    if (isInstalled) saveAndReload();
+    if (isInstalled) location.reload();
     isInstalled = true;
   });
   if (!isInstalled) await deps.firstScreenShown;

@@ -11,7 +11,6 @@ import {
   openLeadingTabWorker,
 } from "../messaging/leading-tab.ts";
 import type { ToHost, ToLink, WorkerPort } from "../messaging/messages.ts";
-import { saveAndReload } from "./app-updates.ts";
 import { createHostLink, type HostLink } from "./host-link.ts";
 
 export type { HostError } from "./host-link.ts";
@@ -77,7 +76,7 @@ export function connectToHost(
 function reloadOutdatedPage(): void {
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   const delayMs = navigation?.type === "reload" ? reloadIntervalMs - performance.now() : 0;
-  setTimeout(saveAndReload, delayMs);
+  setTimeout(() => location.reload(), delayMs);
 }
 
 /**

@@ -1,12 +1,12 @@
 /**
- * The device stores the user's note even without confidants, and the page warns before a draft is
+ * The device stores the user's note even without confidants, and neither a draft nor a second version is
  * lost (docs/explanation/events.md).
  */
 import { type Browser, expect, type Page } from "@playwright/test";
 import { freePort } from "../../support/free-ports.ts";
-import { useLink } from "../support/devices.ts";
+import { useHereButton, useLink } from "../support/devices.ts";
 import { type InProcessServer, startInProcess } from "../support/in-process-server.ts";
-import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
+import { openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 
 let server: InProcessServer;
@@ -70,5 +70,31 @@ test("a note without confidants moves to another device, and a draft that stays 
   await openView(phone, "/notebook");
   await expect(phone.getByLabel("Your note")).toHaveValue("milk");
   await expect(page.getByLabel("Unsaved text from your notebook")).toHaveValue("milk and eggs");
-  await expectUnloadPrompt(page);
+
+  await test.step("the draft and a change from the other device become two versions", async () => {
+    await phone.getByLabel("Your note").fill("tea");
+    await phone.getByRole("button", { name: "Save" }).click();
+    await expect(phone.getByText("Saved.", { exact: true })).toBeVisible();
+    await useHereButton(page).click();
+    await expect(useHereButton(phone)).toBeVisible();
+    await openView(page, "/notebook");
+    const [field, other] = [
+      page.getByLabel("Your note", { exact: true }),
+      page.locator(".earlier-text"),
+    ];
+    await expect(other).toHaveText("tea");
+    await expect(field).toHaveValue("milk and eggs");
+    await page.getByRole("button", { name: "Save" }).click();
+    await expect(page.getByRole("button", { name: "Use this note" })).toBeVisible();
+    await openView(page, "/");
+    await page.getByRole("link", { name: "Your note has two versions" }).click();
+    await page.getByRole("button", { name: "Use this note" }).click();
+    await page.getByRole("button", { name: "Save" }).click();
+    await page.getByRole("button", { name: "Delete this version" }).waitFor();
+    await expect(other).toHaveText("milk and eggs");
+    await page.getByRole("button", { name: "Delete this version" }).click();
+    await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
+    await expect(other).toHaveCount(0);
+    await expect(field).toHaveValue("tea");
+  });
 });

@@ -102,18 +102,8 @@ test("a soul that is imported in another browser recovers its note", async ({ br
   });
   await expect(confidants(restoredNotebook)).toHaveCount(3, { timeout: recoveryMs });
 
-  await test.step("a note that arrives while the user is typing appears above the draft", async () => {
-    await restoredNotebook.getByLabel("Your note").fill("milk");
-    const otherTab = await second.context.newPage();
-    await otherTab.goto(`${server.url}/notebook`);
-    await expect(otherTab.getByLabel("Your note")).toHaveValue(noteText);
-    await otherTab.getByLabel("Your note").fill("bread");
-    await otherTab.getByRole("button", { name: "Save" }).click();
-    await expect(restoredNotebook.getByLabel("Your note")).toHaveValue("bread\n\nmilk");
-    await otherTab.close();
-  });
-
   await test.step("the note stays on the device during a server restart, and is sent to new confidants", async () => {
+    await restoredNotebook.getByLabel("Your note").fill("milk");
     await restoredNotebook.getByRole("button", { name: "Save" }).click();
     await expect(restoredNotebook.getByText("Saved.", { exact: true })).toBeVisible();
     await server.stop();

@@ -279,6 +279,22 @@ test("an empty ledger gets the events without a round of ids, and each only once
     expect([received.includes(id), received.split(sig).length - 1]).toEqual([false, 1]);
 });
 
+test("pages shrink during a spell of timeouts, and then grow back to their full size", async () => {
+  const scene = await startScene(["ana"], []);
+  const limits: number[] = [];
+  scene.join("carol", (mesh) => ({
+    ...mesh,
+    async send(url, request, options) {
+      const isFeed = request.target === "/events/feed";
+      if (isFeed && limits.push(JSON.parse(fromUtf8(request.body)).limit) <= 2)
+        return err({ type: "timeout", message: "timeout" });
+      return mesh.send(url, request, options);
+    },
+  }));
+  await scene.clock.pass({ minutes: 20 });
+  expect([Math.min(...limits), limits.at(-1)]).toEqual([maxChanges / 16, maxChanges]);
+});
+
 test.each([1, 2, 3])(
   "a source that fails after %i requests keeps the history incomplete",
   async (allowed) => {

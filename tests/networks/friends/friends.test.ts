@@ -206,6 +206,44 @@ test("a user with 100 friends can neither invite nor accept another", async () =
   await done(ben.acceptInvitation(code));
 });
 
+test("however many accept one invitation, each either becomes a friend or is told of the limit", async () => {
+  const { open, close, done, during, anaKey, code } = await invitedAndAccepted();
+  const ana = await open("ana");
+  const userData = ana.runtime.apiOf(userDataService);
+  const card = friendOf(ana)!;
+  await done(
+    userData.update((transaction) => {
+      for (let number = 1; number < 99; number++) {
+        const key = strangerKey(number);
+        transaction.set(friendships, key, { card: { ...card, key }, sinceMs: 1 });
+      }
+    }),
+  );
+  await close(ana);
+  const [carl, dora] = [await open("carl"), await open("dora")];
+  await done(carl.acceptInvitation(code));
+  await done(carl.writeLetter(anaKey, "Hello"));
+  expect(await during(dora.acceptInvitation(code))).toEqual(
+    err({ code: "inviter-full", name: "ana" }),
+  );
+  expect(dora.view().friends.all).toEqual([]);
+
+  const returned = await open("ana");
+  expect(returned.view().friends).toMatchObject({ isFull: true, unreadLetters: 1 });
+  await done(returned.removeFriend(strangerKey(1)));
+  await done(dora.acceptInvitation(code));
+  expect(friendOf(dora)?.standing).toBe("friend");
+});
+
+test("an invitation that was accepted is known as such, even after it has expired", async () => {
+  const { clock, done, ben, code } = await invitedAndAccepted();
+  await clock.sleep({ days: 8 });
+  expect(await done(ben.inspectInvitation(code))).toMatchObject({
+    isAccepted: true,
+    from: { name: "ana" },
+  });
+});
+
 test("a user can block 500 naras, and unblocking one frees its slot", async () => {
   const { open, done, during } = await startPostNetwork();
   const ana = await open("ana");

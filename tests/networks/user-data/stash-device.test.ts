@@ -84,7 +84,7 @@ test("a stale local copy is replaced by the newer note from another device", asy
   expect(await textsOf(await open(laptop, 15))).toEqual(["feed the cat", undefined]);
 });
 
-test("after conflicting edits on two devices, both texts are retained until the user saves again", async () => {
+test("after conflicting edits on two devices, both texts are retained until the user replaces both", async () => {
   const { alice, laptop, open, stop, save, join, clock } = await saveOnLaptop();
   await stop(alice);
   const withoutMesh = join("alice", { deviceStore: laptop });
@@ -97,7 +97,10 @@ test("after conflicting edits on two devices, both texts are retained until the 
   await stop(await open(laptop, 15));
   const reopened = await open(laptop, 0.1);
   expect(await textsOf(reopened)).toEqual(["bread", "milk"]);
-  await save(reopened, "bread and milk");
+  await save(reopened, "bread and butter");
+  expect(await textsOf(reopened)).toEqual(["bread and butter", "milk"]);
+  const { note, earlier } = await unwrap(reopened.readNote());
+  await unwrap(reopened.writeNote("bread and milk", [note!.savedAtMs, earlier!.savedAtMs]));
   expect(await textsOf(reopened)).toEqual(["bread and milk", undefined]);
 });
 

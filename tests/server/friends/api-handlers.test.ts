@@ -215,7 +215,7 @@ test("a client IP that has reached its quota gets errors until the next day, whi
   await allowSenders(bob, "alice");
   expect(await allowSenders(alice)).toEqual(err("quota"));
   expect(await alice.request("recovery.set", recoveryKey)).toEqual(err("quota"));
-  expect(await send(alice, mailTo("bob"), mailTo("bob"))).toEqual(["sent", "full"]);
+  expect(await send(alice, mailTo("bob"), mailTo("bob"))).toEqual(["sent", "quota"]);
   await takeMail(bob);
   expect(await send(alice, mailTo("bob"))).toEqual(["sent"]);
   await unwrap(allowSenders(await join("dave", createDailyQuota(clock))));

@@ -318,7 +318,7 @@ test("a snippet that names a key shows no nara with another key, in any form", a
     await news.waitFor(isMeant ? '"character":"pim"' : "data: null").finally(news.close);
   }
   const oembed = await fetchPath(server, `/oembed?url=${server.url}/nara/${resident}`);
-  expect(JSON.parse(oembed.text).html).toContain(`/embed/${resident}?key=${key}"`);
+  expect(JSON.parse(oembed.text).html).toContain(`/embed/${resident}?key=${key}&amp;link=none"`);
 });
 
 test("link previews call a resident by its character's name", async () => {

@@ -11,6 +11,7 @@ import { waitAtMost } from "../../../nara/base/retry.ts";
 import { browserBadge } from "../../../nara/identity/flair.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { directMail } from "../../base/direct-mail.ts";
+import { isOverLimit, maxFriends } from "../../base/mail-limits.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
 import type { NaraGate } from "../gate.ts";
 import {
@@ -24,7 +25,6 @@ import {
   listFriends,
   listOpenInvitations,
   lookUpOwner,
-  maxFriends,
   maxInvitations,
   profiles,
   verifyCard,
@@ -52,6 +52,13 @@ export interface BefriendingDeps {
 
 /** How long a command waits for the server. The work continues in the background. */
 const serverTimeoutMs = 8000;
+
+const limitCodes = {
+  full: "mailbox-full",
+  "too-many-friends": "inviter-full",
+  quota: "mail-quota",
+  "server-full": "server-full",
+} as const;
 
 export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps) {
   const { userData, server } = nara;
@@ -123,6 +130,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     const result = await outbox.sendRequest({ key, name }, { type: "ask", secret, expiresAtMs });
     if (result === "sent") return ok(undefined);
     const codes = {
+      ...limitCodes,
       full: "too-many-friend-requests",
       erased: "erased-recipient",
       unreachable: "unreachable",
@@ -159,9 +167,20 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
       : err({ code: "false-invitation", name: from.name });
   };
 
+  /** Returns the friend whose invitation with this code the user has accepted. */
+  const findInviter = (code: string): NaraCard | undefined => {
+    const secret = parseCode(code)?.secret;
+    const [key] =
+      userData.entries(friendships).find(([, it]) => secret && it.secret === secret) ?? [];
+    return key === undefined ? undefined : findFriend(userData, key)?.card;
+  };
+
   const inspectInvitation = async (code: string) => {
-    const invitation = await validateInvitation(code);
-    return invitation.ok ? ok(invitationView(invitation.value)) : invitation;
+    const [invitation] = await Promise.all([validateInvitation(code), userData.load()]);
+    const from = findInviter(code);
+    if (invitation.ok)
+      return ok({ ...invitationView(invitation.value), isAccepted: from !== undefined });
+    return from === undefined ? invitation : ok({ code, from, expiresAtMs: 0, isAccepted: true });
   };
 
   const acceptInvitation = async (code: string) => {
@@ -172,6 +191,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     // A deleted nara that has returned with its soul may invite again.
     const refusal = gate.standingOf(card) === "blocked" && gate.validateRecipient(card.name, key);
     if (refusal) return refusal;
+    const before = userData.get(friendships, key);
     const acceptance = await userData.transact((transaction) => {
       const known = findFriend(userData, key);
       if (!known && hasMaxFriends()) return err({ code: "too-many-friends", max: maxFriends });
@@ -186,12 +206,21 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     if (!acceptance.ok) return acceptance;
     await waitAtMost(nara, serverTimeoutMs, outbox.flush());
     const state = conversations.stateOf(key, acceptance.value);
-    if (!isRefused(state) && state !== "erased") return ok(card);
+    if (!isRefused(state) && !isOverLimit(state) && state !== "erased") return ok(card);
     const undone = await userData.update((transaction) => {
       transaction.delete(messages, messageRecordId(key, acceptance.value.id));
       if (conversations.with(key).all.length === 1) transaction.delete(friendships, key);
+      else if (before !== undefined) transaction.set(friendships, key, before);
     });
-    return undone.ok ? err({ code: "withdrawn-invitation" }) : undone;
+    if (!undone.ok) return undone;
+    const { name } = card;
+    if (isOverLimit(state)) return err({ code: limitCodes[state], name });
+    if (state === "erased") return err({ code: "erased-recipient", name });
+    // The server resolves a short code only while its invitation is open.
+    const isOpen = parseFullCode(code) === undefined || before?.secret === secret;
+    return isOpen
+      ? err({ code: "refused-invitation", name })
+      : err({ code: "withdrawn-invitation" });
   };
 
   const dismissInvitation = async (code: string) => {
@@ -218,7 +247,10 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
      * `FriendsView.requests`.
      */
     sendFriendRequest: command({ takes: [shortText], sends: true, run: sendFriendRequest }),
-    /** Validates an invitation and returns its sender, without changing any state. */
+    /**
+     * Validates an invitation and returns its sender, without changing any state. One that the user has
+     * accepted stays valid.
+     */
     inspectInvitation: command({ takes: [code], sends: false, run: inspectInvitation }),
     acceptInvitation: command({ takes: [code], sends: false, run: acceptInvitation }),
     /** Withdraws an invitation that this nara created, or declines an incoming friend request. */

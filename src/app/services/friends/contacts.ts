@@ -27,7 +27,6 @@ export interface FriendsContext extends ServiceContext, AppPorts {
   readonly sealedBox: SealedBox;
 }
 
-export const maxFriends = 100;
 /** The maximum number of unexpired invitations. */
 export const maxInvitations = 20;
 /** The maximum number of pending incoming friend requests. The oldest is evicted first. */

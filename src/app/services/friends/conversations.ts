@@ -37,7 +37,8 @@ const storedStates = [...sendResults, "unconfirmed", "delivered", "read"] as con
  * | state | direction | meaning |
  * |---|---|---|
  * | pending | outgoing | the message has not reached the server yet |
- * | sent, full, no-mailbox, erased | outgoing | the server's last response |
+ * | sent, no-mailbox, erased | outgoing | the server's last response |
+ * | full, too-many-friends, quota, server-full | outgoing | the server has refused the message because of a limit, and the nara keeps trying |
  * | rejected | outgoing | the friend's mailbox has refused the only copy, so the message never arrives |
  * | unconfirmed | outgoing | the friend's mailbox has refused a copy, but another may have arrived, or may still |
  * | delivered | outgoing | the friend has sent a signed receipt |

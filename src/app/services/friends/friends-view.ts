@@ -1,5 +1,6 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { maxFriends } from "../../base/mail-limits.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { NaraGate } from "../gate.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
@@ -155,6 +156,8 @@ export interface FriendsView extends Pats {
     readonly askedKey: string | undefined;
     readonly acceptedCount: number;
   })[];
+  /** Whether the limit of friends is reached, so that nobody can accept these invitations. */
+  readonly isFull: boolean;
   /** Incoming friend requests. */
   readonly requests: readonly InvitationView[];
   /**
@@ -316,6 +319,7 @@ export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): Friend
       askedKey: invitation.askedKey,
       acceptedCount: invitation.redeemedBy.length,
     })),
+    isFull: friends.length >= maxFriends,
     hidesStrangers,
     requests: listRequests(userData)
       .filter(({ expiresAtMs }) => expiresAtMs > nowMs && !hidesStrangers)

@@ -28,7 +28,6 @@ import {
   listFriends,
   listOpenInvitations,
   listRequests,
-  maxFriends,
   maxRequests,
   profiles,
   redemptions,
@@ -346,7 +345,8 @@ function redeemInvitation({ from, secret }: Mail, context: MailContext): boolean
     receivedAtMs <= invitation.expiresAtMs &&
     (invitation.askedKey ?? from.key) === from.key &&
     !userData.get(redemptions, redemption);
-  if (!isValid || listFriends(userData).length >= maxFriends) return false;
+  // The server enforces `maxFriends`. Whom it has admitted was told so, and must not be dropped here.
+  if (!isValid || listFriends(userData).length >= apiLimits.senders) return false;
   transaction.set(redemptions, redemption, true);
   transaction.set(friendships, from.key, { card: from, sinceMs: receivedAtMs });
   deleteRequestFrom(userData, transaction, from.key);

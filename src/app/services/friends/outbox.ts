@@ -7,7 +7,7 @@
  * |---|---|
  * | sent | after an hour or a reconnect, because the server may have lost the mail |
  * | sent-directly | after 30 seconds or a reconnect, or when the friend sends mail |
- * | full | with exponential backoff, after a reconnect, or when the friend sends mail |
+ * | a limit, such as `full` | with exponential backoff, after a reconnect, or when the friend sends mail |
  * | no-mailbox | as soon as the friend is seen online, and then like `sent-directly`; otherwise like `full` |
  * | rejected | never, because the sender has been told that the message was not delivered |
  * | unconfirmed, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |

@@ -13,6 +13,11 @@ function openDevice(clock: VirtualClock) {
       await clock.advance(1000);
       await unwrap(nara.writeNote(text));
     },
+    /** Saves a text in place of both versions that the user sees. */
+    async merge(text: string) {
+      const { note, earlier } = await unwrap(nara.readNote());
+      await unwrap(nara.writeNote(text, [note!.savedAtMs, earlier!.savedAtMs]));
+    },
     pull: async (other: { nara: typeof nara }) =>
       unwrap(nara.importUserData(await unwrap(other.nara.exportUserData()))),
     async shown() {
@@ -34,6 +39,9 @@ test.each([5, 33, 100])("an offline edit is offered after %i saves elsewhere", a
   for (const device of [phone, laptop])
     expect(await device.shown()).toEqual([`version ${saves}`, "offline"]);
 
+  await laptop.save("unrelated");
+  expect(await laptop.shown()).toEqual(["unrelated", "offline"]);
+  await laptop.merge("merged");
   for (let save = 1; save <= saves; save++) await laptop.save(`merged ${save}`);
   await phone.pull(laptop);
   for (const device of [phone, laptop])
@@ -49,6 +57,6 @@ test("concurrent edits are offered one at a time, and equal texts only once", as
     await laptop.pull(other);
   }
   expect(await laptop.shown()).toEqual(["three", "two"]);
-  await laptop.save("two, three");
+  await laptop.merge("two, three");
   expect(await laptop.shown()).toEqual(["two, three", "one"]);
 });

@@ -8,7 +8,7 @@ import { userDataService } from "../../user-data/user-data.ts";
 
 /**
  * The note's versions in the user data, with `savedAtMs` as the record id. Each version is a
- * separate record, so that concurrent edits on two devices both survive until the user saves again.
+ * separate record, so that concurrent edits on two devices both survive until the user deletes one.
  */
 export const noteVersions = collection<Note>(
   "notes",

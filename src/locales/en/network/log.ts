@@ -65,7 +65,7 @@ export const log = {
   nothingFound: "No events found.",
   found: (count: number, hasMore: boolean) => `${withThinSpaces(count)}${hasMore ? "+" : ""} found`,
   notFound: (name: ShownName) =>
-    phrase`${name} doesn't remember this event. It'll show up here if a neighbour mentions it.`,
+    phrase`${name} doesn't remember this event. It may not have heard of it yet, or may have ignored or forgotten it.`,
   dismiss: "Dismiss",
 
   reports,

@@ -37,9 +37,10 @@ export const notebook = {
   },
   unsavedText: "Unsaved text from your notebook",
   draftWarning: "Your notebook has unsaved text. Copy it first so you don't lose it.",
-  earlierFound: "Earlier note found",
-  earlierWillBeDeleted: "Saving will delete it, so use it or copy it first.",
-  useEarlier: "Use this note",
+  otherVersion: "Another version of your note",
+  otherVersionStays: "Both versions are kept until you delete one.",
+  useOther: "Use this note",
+  deleteOther: "Delete this version",
   confidantsTitle: "Confidants",
   storedForOthers: (owners: number) =>
     `Your nara is looking after ${owners === 1 ? "a note" : `${owners} notes`} for others.`,

@@ -50,7 +50,7 @@ export const log: typeof english.log = {
   found: (count, hasMore) =>
     count === 1 ? "1 resultado" : `${withThinSpaces(count)} resultados${hasMore ? " o más" : ""}`,
   notFound: (name) =>
-    phrase`${name} no recuerda este evento. Aparecerá aquí si algún vecino se lo cuenta.`,
+    phrase`${name} no recuerda este evento. Puede que aún no le haya llegado, o que lo haya ignorado u olvidado.`,
   dismiss: "Cerrar",
 
   reports: {

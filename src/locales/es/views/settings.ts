@@ -35,9 +35,10 @@ export const notebook: typeof english.notebook = {
   },
   unsavedText: "Texto sin guardar de tu cuaderno",
   draftWarning: "Tienes texto sin guardar en el cuaderno. Cópialo antes para no perderlo.",
-  earlierFound: "Hay una nota anterior",
-  earlierWillBeDeleted: "Se borrará al guardar, así que úsala o cópiala antes.",
-  useEarlier: "Usar esta nota",
+  otherVersion: "Otra versión de tu nota",
+  otherVersionStays: "Las dos versiones se conservan hasta que borres una.",
+  useOther: "Usar esta nota",
+  deleteOther: "Borrar esta versión",
   confidantsTitle: "Confidentes",
   storedForOthers: (owners) =>
     `Tu nara cuida ${owners === 1 ? "una nota ajena" : `${owners} notas ajenas`}.`,

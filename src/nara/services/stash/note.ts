@@ -70,14 +70,24 @@ export function createVolatileNoteStorage(): NoteStorage {
  */
 const maxReplaced = 32;
 
-/** Creates the version that saves `text`. It replaces only the versions that the user sees. */
-export function createVersion(current: CurrentVersions, text: string, nowMs: number): Note {
-  const shown = current.slice(0, 2);
+/**
+ * Creates the version that saves `text`.
+ *
+ * @param replaces the `savedAtMs` of the versions that the user has edited or deleted. All others stay,
+ *   unless they are empty. By default, the user has edited the newest.
+ */
+export function createVersion(
+  current: CurrentVersions,
+  text: string,
+  nowMs: number,
+  replaces: readonly number[] = current.slice(0, 1).map(({ savedAtMs }) => savedAtMs),
+): Note {
+  const shown = current.filter((version) => replaces.includes(version.savedAtMs) || !version.text);
   const parents = shown.map(({ savedAtMs }) => savedAtMs);
   const ancestors = shown.flatMap(({ replaces = [] }) => replaces).sort((a, b) => b - a);
   return {
     text,
-    savedAtMs: Math.max(nowMs, Math.max(0, ...parents) + 1),
+    savedAtMs: Math.max(nowMs, (current[0]?.savedAtMs ?? 0) + 1),
     replaces: [...new Set([...parents, ...ancestors])].slice(0, maxReplaced),
   };
 }

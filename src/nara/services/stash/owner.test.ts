@@ -298,11 +298,11 @@ test.for([
   },
 );
 
-test("an earlier note is offered until the next save, and does not come back", async () => {
+test("an earlier note is offered until a save replaces it, and does not come back", async () => {
   const { own, copyOf } = await writeAmong(...reliable);
   own.receiveCopy(copyOf("old", 1), "bob");
   expect(own.earlier()?.text).toBe("old");
-  void own.write("old, and milk");
+  void own.write("old, and milk", undefined, [own.note()!.savedAtMs, 1]);
   own.receiveCopy(copyOf("old", 1), "carol");
   expect(own.earlier()).toBeUndefined();
 });

@@ -72,10 +72,12 @@ export interface OwnNote {
    *
    * @param durability With `device`, resolves when the device has persisted the note. A device
    *   without storage still waits for a confidant.
+   * @param replaces see `createVersion`
    */
   write(
     text: string,
     durability?: "device",
+    replaces?: readonly number[],
   ): Promise<Result<void, StorageError | Failure<"note-not-replicated">>>;
   /** Verifies the confidants' copies, and replaces those that are lost. */
   refresh(): void;
@@ -273,11 +275,11 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     step,
     useStorage,
 
-    async write(text: string, durability?: "device") {
+    async write(text, durability, replaces) {
       if (utf8Length(text) > maxNoteBytes) {
         return err({ code: "too-large", detail: `a note may have at most ${maxNoteBytes} bytes` });
       }
-      const known = [createVersion(versions, text, msOf(clock.nowNs())), ...versions];
+      const known = [createVersion(versions, text, msOf(clock.nowNs()), replaces), ...versions];
       versions = selectCurrent(known, storage.hasTombstone);
       search.recordWrite();
       const stored = storage.store(known);

@@ -206,16 +206,17 @@ export const stashService = builtInService({
       },
       commands: {
         /**
-         * Saves a note, superseding all known versions. Succeeds when the device has persisted it,
-         * so it works offline. Without device storage, succeeds when a confidant has stored it.
+         * Saves a note in place of the versions with these `savedAtMs`, by default the newest.
+         * Succeeds when the device has persisted it, so it works offline. Without device storage,
+         * succeeds when a confidant has stored it.
          */
         writeNote: command({
-          takes: [v.string()],
+          takes: [v.string(), v.optional(v.array(v.number()))],
           sends: false,
-          run: (text: string) =>
+          run: (text: string, replaces?: number[]) =>
             nara.settings.preferences.readOnly
               ? err({ code: "read-only" })
-              : own.write(text, "device"),
+              : own.write(text, "device", replaces),
         }),
         /** Starts to verify the copies of the note, if there is one. The view has the result. */
         refreshStash: command({ takes: [], sends: true, run: () => ok(own.refresh()) }),

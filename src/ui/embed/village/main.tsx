@@ -18,17 +18,12 @@ import { guestWorkerName } from "../../../worker/base/worker-names.ts";
 import workerUrl from "../../../worker/host/village-worker.ts?worker&url";
 import { connectToHost } from "../../../worker/page/connect.ts";
 import { listen } from "../../base/scoped.ts";
+import { siteOfFrame } from "../../browser/embedder.ts";
 import { Boundary } from "../../components/boundary.tsx";
 import { createFeedbackFor } from "../../components/feedback.tsx";
 import { DisplayContextProvider } from "../../context/display-context.ts";
 import { applyAura } from "../../naras/apply-aura.ts";
-import {
-  followHostPage,
-  languageOfFrame,
-  observeMinHeight,
-  postToHostPage,
-  siteOfFrame,
-} from "../host-page.ts";
+import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "../host-page.ts";
 import { createGuestAdoption } from "./guest-adoption.ts";
 import { createGuestPage, type GuestPage } from "./guest-page.ts";
 import { Guests } from "./guests.tsx";

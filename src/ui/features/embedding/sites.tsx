@@ -10,22 +10,22 @@ import { usePage } from "../../context/page-context.ts";
 import "./sites.css";
 
 export const Sites = () => {
-  const { client, catalogue } = usePage();
+  const { client, catalogue, drafts } = usePage();
   const texts = { en, es }[catalogue.language];
   const feedback = createFeedback();
   const [refusal, setRefusal] = createSignal<SiteError>();
   const [hasChanged, setChanged] = createSignal(false);
-  let input!: HTMLInputElement;
+  const draft = drafts.open({ kind: "site" });
   let heading!: HTMLElement;
   const add = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    const typed = input.value;
+    const typed = draft.text() ?? "";
     const parsed = parseSite(typed);
     setRefusal(parsed.ok ? undefined : parsed.error);
     feedback.show("");
     if (!parsed.ok) return;
     const added = await feedback.request("addSite", [parsed.value]);
-    if (added.ok && input.value === typed) input.value = "";
+    if (added.ok) draft.settle(typed);
   };
   const remove = async (id: string): Promise<void> => {
     setChanged(true);
@@ -44,7 +44,7 @@ export const Sites = () => {
       <div class="field-row">
         <input
           id="embed-site"
-          ref={input}
+          value={draft.text() ?? ""}
           dir="ltr"
           inputMode="url"
           autocapitalize="none"
@@ -53,7 +53,10 @@ export const Sites = () => {
           placeholder="blog.example"
           aria-describedby="embed-site-help"
           aria-invalid={refusal() !== undefined}
-          onInput={() => setRefusal(undefined)}
+          onInput={({ currentTarget }) => {
+            draft.set(currentTarget.value || undefined);
+            setRefusal(undefined);
+          }}
         />
         <button type="submit">{texts.add}</button>
       </div>

@@ -1,7 +1,8 @@
 /** The dialogs for creating and accepting a friend invitation. */
 
 import { useLocation } from "@solidjs/router";
-import { createEffect, createSignal, For, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
+import { maxFriends } from "../../../app/base/mail-limits.ts";
 import type { FriendsView, InvitationView } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
 import { addressOf } from "../../../shared/addresses.ts";
@@ -103,6 +104,9 @@ export const Invite = () => {
         {client.offers("mailboxes") && texts.introduction}
         {client.lacks("mailboxes") && texts.bothOnline}
       </p>
+      <Show when={view.friends.isFull && links().length > 0}>
+        <p class="notice">{texts.noRoom(maxFriends)}</p>
+      </Show>
       <Show when={lacksNickname}>
         <TextField
           label={settings.nickname}
@@ -191,6 +195,8 @@ export const Accept = () => {
     } = createQuery("inspectInvitation", (): [string] => [props.code], {
       refetchOn: () => [view.friends.mailbox, attempt()],
     });
+    // The first answer counts, because the offer must outlast its own acceptance.
+    const wasAccepted = createMemo<boolean | undefined>((first) => first ?? value()?.isAccepted);
     const isConnecting = (): boolean => errorCode() === "not-connected";
     const progress = () => (isConnecting() ? texts.connecting : texts.opening);
     const error = () => !isConnecting() && queryError();
@@ -207,7 +213,11 @@ export const Accept = () => {
           </p>
         </Show>
         <Show when={value()}>
-          {(invitation) => <Offer invitation={invitation()} link={linkOfInvitation(props.code)} />}
+          {(invitation) => (
+            <Show when={!wasAccepted()} fallback={<Accepted from={invitation().from} />}>
+              <Offer invitation={invitation()} link={linkOfInvitation(props.code)} />
+            </Show>
+          )}
         </Show>
       </>
     );
@@ -231,15 +241,38 @@ export const Accept = () => {
   );
 };
 
+const Accepted = (props: Pick<InvitationView, "from">) => {
+  const texts = useTexts("inviting");
+  const { writeLetter } = useTexts("friendship");
+  const { replace } = useViews();
+  return (
+    <>
+      <div class="inviter">
+        <Creature appearance={props.from} mood="happy" />
+        <p class="character">{texts.alreadyAccepted(<CardName card={props.from} />)}</p>
+      </div>
+      <button
+        type="button"
+        class="primary"
+        onClick={() => replace("letters", subjectOf(props.from))}
+      >
+        {writeLetter}
+      </button>
+      <p class="help">{texts.worksOnce}</p>
+    </>
+  );
+};
+
 const Offer = (props: { readonly invitation: InvitationView; readonly link: string }) => {
-  const { client, flags } = usePage();
+  const { client, drafts, flags } = usePage();
   const texts = useTexts("inviting");
   const { replace } = useViews();
   const feedback = createFeedback();
   const settings = useViewTexts("settings");
   const naming = createSettingChanges();
   const lacksNickname = client.view.preferences.nickname === "";
-  const [nickname, setNickname] = createSignal("");
+  const draft = drafts.open({ kind: "nickname" });
+  const nickname = (): string => (lacksNickname && draft.text()) || "";
   const nicknameError = useNicknameError(nickname);
   /**
    * The user can accept only while connected, because only the server can tell whether the
@@ -263,6 +296,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
     );
     // Replacing the history entry also removes the secret invitation code from the URL and the
     // history.
+    if (friend.ok && lacksNickname) draft.settle(draft.text());
     if (friend.ok && isOpen) replace("letters", subjectOf(friend.value));
   };
 
@@ -278,7 +312,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
             label={settings.nickname}
             hint={texts.nicknameHint}
             value={nickname()}
-            onInput={setNickname}
+            onInput={draft.set}
             error={nicknameError()}
           />
         </Show>

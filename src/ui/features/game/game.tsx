@@ -33,7 +33,7 @@ export const Game = (props: { readonly subject: string }) => {
       class="game"
       title={texts.title(<FriendOrNaraName name={name()} friend={friend()} />)}
     >
-      <Show when={friend()} fallback={<WithNeighbour name={props.subject} />}>
+      <Show when={friend()} fallback={<WithNeighbour name={name()} />}>
         {(friend) => <WithFriend friend={friend()} />}
       </Show>
     </Dialog>

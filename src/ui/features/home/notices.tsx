@@ -171,6 +171,11 @@ export const FailureNotices = () => {
           <Link view="post">{catalogue.notices.failedPostcard}</Link>
         </p>
       </InNoticeSlot>
+      <InNoticeSlot name="note" isDue={client.view.stash.hasEarlier}>
+        <p class="notice" role="status">
+          <Link view="notebook">{catalogue.notices.twoNotes}</Link>
+        </p>
+      </InNoticeSlot>
       <InNoticeSlot name="sync" isDue={syncWarning() !== undefined}>
         <p class="notice" role="status">
           <Show when={syncWarning()} keyed>

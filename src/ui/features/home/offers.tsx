@@ -137,9 +137,12 @@ export const NamePrompt = () => {
   // Persist that the question is closed, so that it does not reappear after a reload or when the
   // user deletes the nickname.
   createEffect(() => isNamePromptOpen(page) || close());
-  const [draft, setDraft] = createSignal<string>();
-  const error = useNicknameError(() => draft() ?? "");
-  const isTyping = useNoticeSlot("typing", () => isNamePromptOpen(page) && draft() !== undefined);
+  const draft = page.drafts.open({ kind: "nickname" });
+  const error = useNicknameError(() => draft.text() ?? "");
+  const isTyping = useNoticeSlot(
+    "typing",
+    () => isNamePromptOpen(page) && draft.text() !== undefined,
+  );
   const isAsking = useNoticeSlot("name", () => isNamePromptOpen(page));
   const isShown = (): boolean => isTyping() || isAsking();
   const { holder } = useContext(NoticeSlotContext);
@@ -150,8 +153,12 @@ export const NamePrompt = () => {
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     if (error()) return;
-    const changes = { nickname: draft() ?? "" };
-    if ((await feedback.request("setPreferences", [changes])).ok) close();
+    const nickname = draft.text() ?? "";
+    if ((await feedback.request("setPreferences", [{ nickname }])).ok) finish();
+  };
+  const finish = (): void => {
+    page.drafts.discard({ kind: "nickname" });
+    close();
   };
   return (
     <>
@@ -162,7 +169,8 @@ export const NamePrompt = () => {
             <div class="field-row">
               <input
                 id="own-name"
-                onInput={({ currentTarget }) => setDraft(currentTarget.value)}
+                value={draft.text() ?? ""}
+                onInput={({ currentTarget }) => draft.set(currentTarget.value)}
                 required
                 dir="auto"
                 maxlength="2000"
@@ -176,7 +184,7 @@ export const NamePrompt = () => {
               <button type="submit" class="primary">
                 {texts.done}
               </button>
-              <LinkButton onClick={close}>{texts.skip}</LinkButton>
+              <LinkButton onClick={finish}>{texts.skip}</LinkButton>
             </div>
             <p id="own-name-error" class="help error" aria-live="polite">
               {error()}

@@ -16,9 +16,11 @@ import type { AbuseReportSelection } from "../../../app/services/abuse-reports.t
 import type { FriendView } from "../../../app/view/view.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import { CopyButton } from "../../components/share.tsx";
 import { findBlocked, useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { LinkButton } from "../../navigation/navigation.tsx";
 import { type NamedKey, useReportable } from "./report-links.tsx";
 import "./moderation.css";
 
@@ -57,8 +59,30 @@ export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => 
 export const BlockedSheet = (props: { readonly nara: NamedKey }) => (
   <Dialog id="blocked" title={useTexts("titles").blockedNara}>
     <BlockButton nara={props.nara} />
+    <UnsentLetter to={props.nara.key} />
   </Dialog>
 );
+
+/** Shows the draft of a letter that cannot be sent, so that the user can copy it. */
+const UnsentLetter = (props: { readonly to: string }) => {
+  const { drafts } = usePage();
+  const texts = useTexts("letters");
+  const field = () => ({ kind: "letter", subject: props.to }) as const;
+  return (
+    <Show when={drafts.list(field()).join("\n\n")}>
+      {(text) => (
+        <div class="field unsent-letter">
+          <label for="unsent-letter">{texts.unsent}</label>
+          <textarea id="unsent-letter" readonly rows="3" dir="auto" translate="no" value={text()} />
+          <div class="buttons">
+            <CopyButton text={text()} />
+            <LinkButton onClick={() => drafts.discard(field())}>{texts.discard}</LinkButton>
+          </div>
+        </div>
+      )}
+    </Show>
+  );
+};
 
 type NaraSheet = Component<{ readonly subject: string }>;
 
@@ -91,9 +115,12 @@ export const DeletedNotice = (props: { readonly friend: FriendView }) => {
   const { mailErrors } = useTexts("friendship");
   const friendName = useFriendName();
   return (
-    <p class="notice" role="status">
-      {mailErrors.erased(friendName(props.friend))}
-    </p>
+    <>
+      <p class="notice" role="status">
+        {mailErrors.erased(friendName(props.friend))}
+      </p>
+      <UnsentLetter to={props.friend.key} />
+    </>
   );
 };
 
@@ -186,17 +213,22 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
 };
 
 const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: ReportableItem }) => {
-  const { client } = usePage();
+  const { client, drafts } = usePage();
   const texts = useTexts("moderation");
   const feedback = createFeedback();
-  const [comment, setComment] = createSignal("");
+  const draft = drafts.open({ kind: "report", subject: props.nara.key });
   const [isSent, setSent] = createSignal(false);
   const type = () => props.item.selection.type;
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (feedback.busy()) return;
-    const request = client.request("report", [props.nara, props.item.selection, comment().trim()]);
-    setSent((await feedback.waitFor(request, texts.sending)).ok);
+    const comment = draft.text();
+    const request = client.request("report", [
+      props.nara,
+      props.item.selection,
+      comment?.trim() ?? "",
+    ]);
+    if (setSent((await feedback.waitFor(request, texts.sending)).ok)) draft.settle(comment);
   };
   return (
     <form class="report-form" onSubmit={send}>
@@ -220,7 +252,8 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
             rows="2"
             dir="auto"
             maxlength="1000"
-            onInput={({ currentTarget }) => setComment(currentTarget.value)}
+            value={draft.text() ?? ""}
+            onInput={({ currentTarget }) => draft.set(currentTarget.value || undefined)}
           />
         </label>
         <button type="submit" class="primary" aria-disabled={feedback.busy()}>

@@ -8,6 +8,7 @@ import { tenthsOf } from "../../../app/base/rounding.ts";
 import type { CloutMoment, CloutScore } from "../../../app/view/view.ts";
 import { formatPoints, withSign } from "../../../locales/formats.ts";
 import { joined, type Phrase, phrase, plain } from "../../../locales/phrase.ts";
+import { createScrubHandlers } from "../../base/scrub.ts";
 import { Fold } from "../../components/controls.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { useTexts } from "../../context/display-context.ts";
@@ -131,6 +132,7 @@ const Chart = (props: ChartProps & { readonly moments: readonly CloutMoment[] })
     const y = (100 * (clientY - box.top)) / box.height;
     select(findTapped(props.moments, layout(), { x, y }, box));
   };
+  const scrub = createScrubHandlers(selectTapped);
   const selectByKey = (event: KeyboardEvent): void => {
     const { days } = layout();
     const next = {
@@ -160,8 +162,7 @@ const Chart = (props: ChartProps & { readonly moments: readonly CloutMoment[] })
         aria-valuenow={index()}
         aria-valuetext={`${caption().when}: ${caption().what}`}
         onKeyDown={selectByKey}
-        onPointerDown={selectTapped}
-        onPointerMove={(event) => event.buttons === 1 && selectTapped(event)}
+        {...scrub}
       >
         <div class="chart-plot" ref={plot}>
           <Plot moments={props.moments} layout={layout()} selected={index()} texts={texts} />

@@ -129,7 +129,7 @@ export const BlockAndRemove = (props: {
   readonly nara: Pick<NeighbourView, "name" | "publicKey">;
   readonly friend: FriendView | undefined;
 }) => {
-  const { keys, names } = usePage();
+  const { drafts, keys, names } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("friendship");
   const feedback = createFeedback();
@@ -142,7 +142,11 @@ export const BlockAndRemove = (props: {
   };
   const remove = (): void => {
     stopConfirming();
-    void feedback.sendCommand("removeFriend", [props.nara.publicKey], () => texts.removed);
+    const key = props.nara.publicKey;
+    void feedback.sendCommand("removeFriend", [key], () => {
+      drafts.discard({ kind: "letter", subject: key });
+      return texts.removed;
+    });
   };
   // The two may become friends again while the profile is open.
   const isFriend = createMemo(() => props.friend !== undefined);

@@ -4,19 +4,19 @@ import { Show } from "solid-js";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViewTexts } from "../../context/view-texts.ts";
-import { wouldLoseText } from "./note-status.ts";
+import { isOnlyInMemory, listNoteDrafts } from "./note-status.ts";
 
 /**
  * Warns that the user's private note or its draft would be lost. Place it beside an action that
  * stops the nara or leaves the page.
  */
 export const NoteLossWarning = () => {
-  const page = usePage();
-  const [draft] = page.noteDraft;
+  const { client, drafts } = usePage();
+  const hasDraft = (): boolean => listNoteDrafts(drafts).length > 0;
   const texts = useViewTexts("notebook");
   return (
-    <Show when={wouldLoseText(page)}>
-      <p class="notice">{draft() ? texts.draftWarning : texts.safety.notBackedUp}</p>
+    <Show when={hasDraft() || isOnlyInMemory(client)}>
+      <p class="notice">{hasDraft() ? texts.draftWarning : texts.safety.notBackedUp}</p>
     </Show>
   );
 };
@@ -45,10 +45,10 @@ export const FriendsStayWarning = () => {
  * user can copy the text.
  */
 export const UnsavedText = () => {
-  const [draft] = usePage().noteDraft;
+  const { drafts } = usePage();
   const texts = useViewTexts("notebook");
   return (
-    <Show when={draft()?.text}>
+    <Show when={listNoteDrafts(drafts).join("\n\n")}>
       {(text) => (
         <div class="splash-card">
           <label for="unsaved-text">{texts.unsavedText}</label>

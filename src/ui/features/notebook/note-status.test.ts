@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { notebook as texts } from "../../../locales/en/views/settings.ts";
-import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
+import { excessBytes, noteSafety } from "./note-status.ts";
 
 const stashed = (count: number, savedAtMs = 1) => ({
   savedAtMs,
@@ -40,20 +40,4 @@ test("the status warns if neither the device nor a confidant stores the note", (
   expect(noteSafety(texts, stashed(0), { ...usual, isOnDevice: false })).toContain(
     "you'll lose it",
   );
-});
-
-const draft = { text: "milk", basedOn: "" };
-
-test("a note that arrives while the user types is prepended to the draft once", () => {
-  const both = updatedDraft(draft, "water the fern", "");
-  expect(both?.text).toBe("water the fern\n\nmilk");
-  expect(updatedDraft(both, "water the fern", "")).toEqual(both);
-});
-
-test("the draft is cleared once it has been saved", () => {
-  expect(updatedDraft(draft, "milk", "milk")).toBeUndefined();
-});
-
-test("typing during a save does not repeat the saved text", () => {
-  expect(updatedDraft(draft, "mil", "mil")).toEqual({ text: "milk", basedOn: "mil" });
 });

@@ -3,11 +3,14 @@
  * replicated, and whether it fits the size limit. Also protects unsaved text against loss.
  */
 
-import { createEffect, createMemo, on } from "solid-js";
+import { createEffect } from "solid-js";
+import * as v from "valibot";
 import type { StashView } from "../../../app/view/view.ts";
 import type { ViewTexts } from "../../../locales/catalogue.ts";
+import { parseJsonAs } from "../../../nara/base/schemas.ts";
 import { listen } from "../../base/scoped.ts";
-import type { NoteDraft, PageContext } from "../../context/page-context.ts";
+import type { Drafts } from "../../browser/drafts.ts";
+import type { PageContext } from "../../context/page-context.ts";
 
 type NoteState = Pick<StashView, "savedAtMs" | "isSearching" | "confidants" | "wanted">;
 
@@ -40,27 +43,29 @@ export function localNoteSafety(
 export const excessBytes = (text: string, maxBytes: number): number =>
   Math.max(0, new TextEncoder().encode(text).length - maxBytes);
 
-/**
- * Merges the saved note into the draft. Returns the new draft, or undefined if there are no unsaved
- * changes.
- *
- * A note can arrive from confidants or from another tab while the user is typing. Such a note is
- * prepended to the draft, because saving would otherwise overwrite text that the user has never
- * seen.
- *
- * @param sentText the text that was last saved from this editor, if any
- */
-export function updatedDraft(
-  draft: NoteDraft | undefined,
-  savedText: string,
-  sentText: string | undefined,
-): NoteDraft | undefined {
-  if (draft === undefined || draft.text === savedText) return undefined;
-  const isSeen = ["", draft.basedOn, sentText].includes(savedText);
-  return { text: isSeen ? draft.text : `${savedText}\n\n${draft.text}`, basedOn: savedText };
+const noteDraftSchema = v.object({
+  text: v.string(),
+  /** The `savedAtMs` of the version that the user is editing, if there was one. */
+  basedOnMs: v.optional(v.number()),
+});
+export type NoteDraft = v.InferOutput<typeof noteDraftSchema>;
+
+/** Opens the unsaved text of the notebook. */
+export function openNoteDraft(drafts: Drafts) {
+  const draft = drafts.open({ kind: "note" });
+  return {
+    value: (): NoteDraft | undefined => parseJsonAs(noteDraftSchema, draft.text()),
+    set: (value: NoteDraft): void => draft.set(JSON.stringify(value)),
+    /** Ends the draft, and shows that of another tab, if there is one. */
+    end: (): void => draft.settle(draft.text()),
+  };
 }
 
-type NotePage = Pick<PageContext, "client" | "noteDraft">;
+/** Returns the unsaved texts of the notebook, from all tabs. */
+export const listNoteDrafts = (drafts: Drafts): readonly string[] =>
+  drafts.list({ kind: "note" }).flatMap((json) => parseJsonAs(noteDraftSchema, json)?.text || []);
+
+type NotePage = Pick<PageContext, "client" | "drafts">;
 
 const isRunning = (client: NotePage["client"]): boolean => client.host().status === "running";
 
@@ -74,27 +79,15 @@ export const isNoteInDanger = ({ storage, view }: NotePage["client"]): boolean =
   view.stash.savedAtMs > 0 &&
   view.stash.confidants.length === 0;
 
-/** Returns whether text would be lost if this page and its nara stopped now. */
-export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>
-  draft() !== undefined || (isRunning(client) && isNoteInDanger(client));
+export const isOnlyInMemory = (client: NotePage["client"]): boolean =>
+  isRunning(client) && isNoteInDanger(client);
 
-/**
- * Asks for confirmation before the page unloads if the note or its draft would be lost. Also
- * discards the draft when the nara is replaced. Both work even while the note editor is closed.
- */
-export function guardNote(page: NotePage): void {
-  const { client } = page;
-  const [, setDraft] = page.noteDraft;
-
-  // Discard the draft when the nara changes, so that it cannot overwrite the note of the new nara.
-  const ownerId = createMemo<string | undefined>((lastId) =>
-    isRunning(client) ? client.view.me.id : lastId,
-  );
-  createEffect(on(ownerId, () => setDraft(undefined)));
-
+/** Asks for confirmation before the page unloads, while the note or a draft exists only in memory. */
+export function guardUnstoredText({ client, drafts }: NotePage): void {
   createEffect(() => {
+    if (client.host().status === "signed-out") return;
     // Also ask if the browser has cleared its storage, because the soul then exists only in memory.
-    if (!wouldLoseText(page) && client.storage() !== "cleared") return;
-    listen(window, "beforeunload", (event) => event.preventDefault());
+    if (drafts.isVolatile() || isOnlyInMemory(client) || client.storage() === "cleared")
+      listen(window, "beforeunload", (event) => event.preventDefault());
   });
 }

@@ -1,9 +1,13 @@
 /**
  * The notebook dialog: an editor for the user's private note, and the list of confidants. The note
  * is stored encrypted, on the device and as a stash with the confidants.
+ *
+ * Saving replaces only the version that the user has edited. Any other one, such as a change from
+ * another device, is shown below the field until the user deletes it.
  */
 
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
+import type { Note } from "../../../nara/services/stash/note.ts";
 import { maxNoteBytes } from "../../../worker/protocol.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -18,36 +22,42 @@ import {
   isNoteInDanger,
   localNoteSafety,
   noteSafety,
-  updatedDraft,
+  openNoteDraft,
 } from "./note-status.ts";
 import "./notebook.css";
 
 export const Notebook = () => {
-  const { client, noteDraft } = usePage();
+  const { client, drafts } = usePage();
   const texts = useViewTexts("notebook");
   const common = useTexts("common");
   const stash = client.view.stash;
-  const [draft, setDraft] = noteDraft;
-  const [savedText, setSavedText] = createSignal("");
-  const [earlier, setEarlier] = createSignal<string | undefined>();
-  let sentText: string | undefined;
+  const draft = openNoteDraft(drafts);
+  const [note, setNote] = createSignal<Note>();
+  const [earlier, setEarlier] = createSignal<Note>();
   let field: HTMLTextAreaElement | undefined;
   const feedback = createFeedback();
-  const shownText = (): string => draft()?.text ?? savedText();
-  const isChanged = (): boolean => shownText() !== savedText();
+  const edited = () => draft.value() ?? { text: note()?.text ?? "", basedOnMs: note()?.savedAtMs };
+  const shownText = (): string => edited().text;
+  const isChanged = (): boolean => draft.value() !== undefined;
+  const otherVersion = (): Note | undefined =>
+    [note(), earlier()].find((version) => version && version.savedAtMs !== edited().basedOnMs);
   const excess = (): number => excessBytes(shownText(), maxNoteBytes);
-  const edit = (text: string): void => {
-    setDraft(text === savedText() ? undefined : { text, basedOn: savedText() });
+  const endIfSaved = (): void => {
+    if (isChanged() && shownText() === (note()?.text ?? "")) draft.end();
+  };
+  const edit = (text: string, { basedOnMs } = edited()): void => {
+    draft.set({ text, basedOnMs });
+    endIfSaved();
     feedback.show("");
   };
 
   const read = async (): Promise<void> => {
     const result = await client.request("readNote", []);
     if (!result.ok) return;
-    const text = result.value.note?.text ?? "";
-    setDraft(updatedDraft(draft(), text, sentText));
-    setSavedText(text);
-    setEarlier(result.value.earlier?.text);
+    setNote(result.value.note);
+    setEarlier(result.value.earlier);
+    // A failed save must keep its draft.
+    if (!feedback.busy() && !feedback.hasFailed()) endIfSaved();
   };
   createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
   // Once a confidant has stored the note, clear any error message from an earlier attempt to save.
@@ -62,22 +72,27 @@ export const Notebook = () => {
           isOnDevice: client.storage() === "working",
         });
 
-  const save = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault();
-    // Read the stored note first, because a newer version may have arrived that is not displayed
-    // yet.
-    await read();
+  const write = async (...alsoReplaced: number[]): Promise<void> => {
+    if (!isChanged()) await read();
     if (feedback.busy() || excess() > 0) return;
-    sentText = shownText();
-    const result = await feedback.request("writeNote", [sentText]);
-    // Read again to clear the saved draft. The effect above would not run if the dialog has been
-    // closed meanwhile.
+    const { text, basedOnMs } = edited();
+    const replaced = basedOnMs === undefined ? alsoReplaced : [basedOnMs, ...alsoReplaced];
+    const result = await feedback.request("writeNote", [text, replaced]);
+    // The effect above would not run if the dialog has been closed meanwhile.
     await read();
+    // What the user has typed during the save continues the saved version.
+    if (note()?.text === text && draft.value()?.basedOnMs === basedOnMs && isChanged())
+      draft.set({ text: shownText(), basedOnMs: note()?.savedAtMs });
     if (result.ok && !isChanged()) feedback.show(texts.saved);
   };
+  const save = (event: SubmitEvent): void => {
+    event.preventDefault();
+    void write();
+  };
 
-  const discard = (): void => {
-    setDraft(undefined);
+  /** Runs the action of a button that then disappears. */
+  const act = (action: () => unknown) => (): void => {
+    action();
     field?.focus();
   };
 
@@ -115,24 +130,34 @@ export const Notebook = () => {
             {feedback.busy() ? texts.saving : common.save}
           </button>
           <Show when={isChanged()}>
-            <button type="button" class="quiet" onClick={discard}>
+            <button type="button" class="quiet" onClick={act(draft.end)}>
               {texts.discard}
             </button>
           </Show>
           <Feedback feedback={feedback} />
         </div>
       </form>
-      <Show when={earlier()}>
-        {(text) => (
-          <section class="found" aria-labelledby="earlier-title">
-            <h3 id="earlier-title">{texts.earlierFound}</h3>
+      <Show when={!feedback.busy() && otherVersion()} keyed>
+        {({ text, savedAtMs }) => (
+          <section class="found">
+            <h3>{texts.otherVersion}</h3>
             <p class="earlier-text" dir="auto" translate="no">
-              {text()}
+              {text}
             </p>
-            <p class="help">{texts.earlierWillBeDeleted}</p>
-            <button type="button" onClick={() => edit(text())}>
-              {texts.useEarlier}
-            </button>
+            <p class="help">{texts.otherVersionStays}</p>
+            <Show when={!isChanged()}>
+              <div class="buttons">
+                <button
+                  type="button"
+                  onClick={act(() => edit(text, { text, basedOnMs: savedAtMs }))}
+                >
+                  {texts.useOther}
+                </button>
+                <button type="button" class="quiet" onClick={act(() => write(savedAtMs))}>
+                  {texts.deleteOther}
+                </button>
+              </div>
+            </Show>
           </section>
         )}
       </Show>

@@ -4,7 +4,7 @@
  */
 
 import { useLocation } from "@solidjs/router";
-import { createEffect, createMemo, createSignal, For, on, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
 import { firstCharacter } from "../../../app/activity/journeys.ts";
 import type {
   Aura,
@@ -261,21 +261,31 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
 
 /** The form to write a postcard. It looks like the front of a postcard. */
 export const PostcardForm = () => {
-  const { client, names, postcardDraft } = usePage();
+  const { client, names, drafts } = usePage();
   const texts = useViewTexts("postcards");
   const dates = useTexts("dates");
   const nextCreditMs = useNextCreditMs();
   const { replace } = useViews();
   const address = useLocation();
   const shared = sharedText(address.search);
-  const [message, setMessage] = postcardDraft;
-  if (shared !== undefined) setMessage(shared);
+  const draft = drafts.open({ kind: "postcard" });
+  // Text from the URL becomes a draft only when it is edited. Otherwise the form would show it again
+  // later, without the protection against clickjacking.
+  const [unedited, setUnedited] = createSignal(shared);
+  const message = (): string => unedited() ?? draft.text() ?? "";
+  const dropShared = (): void => {
+    setUnedited(undefined);
+    // Remove the query, so that a reload does not prefill the shared text again.
+    replace("post");
+  };
+  const edit = (text: string): void => {
+    if (unedited() !== undefined) draft.setAside();
+    draft.set(text || undefined);
+    if (unedited() !== undefined) dropShared();
+  };
   // Any website can prefill the form through the URL. To prevent clickjacking, disable sending
   // until the user has had time to see the text.
   const isTooEarly = shared === undefined ? () => false : createJustFocused(window);
-  // Discard unedited text from the URL when the form closes. Otherwise the form would show that
-  // text again later as an ordinary draft, without the protection against clickjacking.
-  onCleanup(() => message() === shared && setMessage(""));
   const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const feedback = createFeedback();
   const { failedPostcard } = useTexts("notices");
@@ -306,10 +316,9 @@ export const PostcardForm = () => {
     const submitted = message();
     const result = await feedback.request("queuePostcard", [submitted]);
     if (!result.ok) return;
-    if (message() === submitted) setMessage("");
+    if (unedited() === undefined) draft.settle(submitted);
+    else dropShared();
     setHasTriedToSend(false);
-    // Remove the query, so that a reload does not prefill the shared text again.
-    if (address.search !== "") replace("post");
     feedback.show(texts.accepted);
   };
 
@@ -327,7 +336,7 @@ export const PostcardForm = () => {
             placeholder={texts.messagePlaceholder}
             aria-invalid={validationError() !== undefined}
             aria-describedby="postcard-help"
-            onInput={({ currentTarget }) => setMessage(currentTarget.value)}
+            onInput={({ currentTarget }) => edit(currentTarget.value)}
           />
         </div>
         <span class="card-stamp">

@@ -46,7 +46,7 @@ export const Hint = (props: HintProps) => {
   });
   createEffect(() => tapped() && runAfter(explanationDurationMs, () => setTapped(undefined)));
   // Some hats are mostly gaps, so the box around the hat counts.
-  listen(props.area, "pointerdown", ({ clientX: x, clientY: y }: PointerEvent) => {
+  listen(props.area, "pointerup", ({ clientX: x, clientY: y }: PointerEvent) => {
     const hat = props.area.querySelector(".pat .accessory")?.getBoundingClientRect();
     if (hat && x > hat.left && x < hat.right && y > hat.top && y < hat.bottom) setTapped("hat");
   });

@@ -1,7 +1,7 @@
 /** The Settings dialog. Rarely used actions and technical settings are in collapsed sections. */
 
 import { useSearchParams } from "@solidjs/router";
-import { createEffect, createMemo, createResource, createSignal, For, on, Show } from "solid-js";
+import { createMemo, createResource, createSignal, For, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { addressOf } from "../../../shared/addresses.ts";
@@ -145,20 +145,19 @@ const MainDomain = (props: { readonly origin: string }) => {
 };
 
 const Nickname = () => {
-  const { client } = usePage();
+  const { client, drafts } = usePage();
   const texts = useViewTexts("settings");
   const { feedback, setPreferences } = createSettingChanges();
   const saved = createMemo(() => client.view.preferences.nickname);
-  const [typed, setTyped] = createSignal(saved());
+  const draft = drafts.open({ kind: "nickname" });
+  const typed = (): string => draft.text() ?? saved();
   const error = useNicknameError(typed);
-  // Reset the field when the saved nickname changes, for example after another nara has been
-  // restored.
-  createEffect(on(saved, setTyped));
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     feedback.show("");
-    if (error() || !(await setPreferences({ nickname: typed() }))) return;
-    setTyped(saved());
+    const nickname = typed();
+    if (error() || !(await setPreferences({ nickname }))) return;
+    draft.settle(nickname);
     feedback.show(client.storage() === "working" ? texts.saved : texts.notSaved);
   };
   return (
@@ -167,7 +166,7 @@ const Nickname = () => {
         label={texts.nickname}
         value={typed()}
         onInput={(text) => {
-          setTyped(text);
+          draft.set(text === saved() ? undefined : text);
           feedback.show("");
         }}
         hint={texts.nicknameHint}

@@ -16,15 +16,16 @@ import { nameError } from "./settings-input.ts";
  * preview. The appearance, the personality and the key derive from the name, so all of them change.
  */
 export const StartOver = () => {
-  const { client, flags } = usePage();
+  const { client, drafts, flags } = usePage();
   const { open } = useViews();
   const texts = useTexts("name");
-  const [name, setName] = createSignal("");
+  const draft = drafts.open({ kind: "name" });
+  const name = (): string => draft.text() ?? "";
   const [error, setError] = createSignal<string>();
   const [next, setNext] = createSignal<CommandResults["previewRename"]>();
   const feedback = createFeedback();
   const edit = (typed: string): void => {
-    setName(typed);
+    draft.set(typed || undefined);
     setError(undefined);
     setNext(undefined);
   };
@@ -37,9 +38,12 @@ export const StartOver = () => {
   const startOver = async (): Promise<void> => {
     // Make the home page play the birth animation for the new nara.
     flags.set("birth-shown", false);
-    const result = await feedback.request("rename", [name()]);
-    if (!result.ok) return void flags.set("birth-shown", true);
-    open("home");
+    // The draft belongs to the old nara, and is out of reach afterwards.
+    const chosen = name();
+    draft.set(undefined);
+    if ((await feedback.request("rename", [chosen])).ok) return open("home");
+    draft.set(chosen);
+    flags.set("birth-shown", true);
   };
   return (
     <form onSubmit={preview}>

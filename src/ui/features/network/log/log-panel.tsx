@@ -143,12 +143,14 @@ export const LogPanel = (props: PanelProps) => {
   });
   const isNested = (row: Row): boolean =>
     row.key !== pinnedKey() && (unfoldedGroup()?.items.some((item) => item === row) ?? false);
+  // A pinned item needs no hold, because nothing is inserted above it. That of a shared link would
+  // stop the list before the history has arrived.
   const isUnfolded = createMemo(
-    () => unfoldedGroup() !== undefined || rows().some(({ key }) => key === selectedKey()),
+    () => unfoldedGroup() !== undefined || found().some(({ key }) => key === unfoldedKey()),
   );
   const mode = (): keyof typeof texts.modes => {
     if (isPaused()) return "paused";
-    return rows().length > 0 && (isReading() || isUnfolded()) ? "held" : "live";
+    return found().length > 0 && (isReading() || isUnfolded()) ? "held" : "live";
   };
   const shownMode = (): keyof typeof texts.modes => {
     if (props.past) return "past";
@@ -220,6 +222,7 @@ export const LogPanel = (props: PanelProps) => {
   const summary = (): string => {
     if (!isEmpty()) return isFiltered() ? texts.found(found().length, loaded() !== "all") : "";
     if (isLoading()) return log().error === undefined ? texts.loading : "";
+    if (pinned() !== undefined) return "";
     if (categories().includes(messagesKind)) return texts.noMessages;
     if (isFiltered()) return texts.nothingFound;
     return props.past ? texts.nothingRemembered : texts.empty;

@@ -1,8 +1,9 @@
 /** The strip above the log: the events over the remembered time, and a slider for the moment. */
 
-import { createMemo, Index, type JSX, Show } from "solid-js";
+import { createMemo, Index, Show } from "solid-js";
 import type { TimelineView } from "../../../../app/services/recall/timeline.ts";
 import { formatPoints } from "../../../../locales/formats.ts";
+import { createScrubHandlers } from "../../../base/scrub.ts";
 import { Prose } from "../../../components/nara-name.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
@@ -69,15 +70,10 @@ const Slider = (props: {
   const texts = useNetworkTexts("rewind");
   const scale = createMemo(() => scaleOf(props.timeline));
   const highest = createMemo(() => Math.max(1, ...props.timeline.counts));
-  // A touch that turns out to scroll the page must not move the moment.
-  let drag: { readonly startX: number; hasMoved: boolean } | undefined;
-  const follow: JSX.EventHandler<HTMLElement, PointerEvent> = (event) => {
-    if (drag === undefined) return;
-    const isFinal = event.type === "pointerup";
-    drag.hasMoved ||= event.pointerType === "mouse" || Math.abs(event.clientX - drag.startX) > 6;
-    const { left, width } = event.currentTarget.getBoundingClientRect();
-    if (drag.hasMoved || isFinal) moveTo(scale().momentAt((event.clientX - left) / width), isFinal);
-  };
+  const scrub = createScrubHandlers(({ clientX, currentTarget }, isFinal) => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    moveTo(scale().momentAt((clientX - left) / width), isFinal);
+  });
   return (
     <div
       role="slider"
@@ -85,17 +81,7 @@ const Slider = (props: {
       aria-label={texts.slider}
       aria-valuenow={Math.round(100 * scale().shareOf(atMs()))}
       aria-valuetext={props.label}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        drag = { startX: event.clientX, hasMoved: false };
-        follow(event);
-      }}
-      onPointerMove={follow}
-      onPointerUp={follow}
-      onLostPointerCapture={() => {
-        drag = undefined;
-      }}
+      {...scrub}
       onKeyDown={(event) => {
         const target = scale().move(event.key, atMs());
         if (target === null || event.altKey || event.metaKey) return;

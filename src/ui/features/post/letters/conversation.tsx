@@ -5,7 +5,7 @@
  */
 
 import { useLocation } from "@solidjs/router";
-import { createMemo, createSignal, Show } from "solid-js";
+import { createMemo, Show } from "solid-js";
 import { letterLimit } from "../../../../app/services/friends/letter-limit.ts";
 import type { FriendView } from "../../../../app/view/view.ts";
 import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
@@ -138,23 +138,15 @@ interface ComposerProps {
 /** The counter appears when fewer characters than this are left. */
 const counterThreshold = 100;
 
-/**
- * The form for writing a letter. The draft is persisted in the browser until the nara has stored
- * the letter.
- */
+/** The form for writing a letter. */
 const Composer = (props: ComposerProps) => {
-  const { client, pageStorage } = usePage();
+  const { drafts } = usePage();
   const texts = useTexts("letters");
   const { tooLong } = useViewTexts("postcards");
   const friendName = useFriendName();
-  const { key } = props.friend;
-  // Unlike the id, the key survives a change of name.
-  const draftName = `letter-draft:${client.view.me.publicKey}:${key}`;
-  const [draft, setDraft] = createSignal(pageStorage.read(draftName) ?? "");
-  const saveDraft = (text: string): void => {
-    setDraft(text);
-    pageStorage.write(draftName, text || undefined);
-  };
+  const { key, sinceMs } = props.friend;
+  const stored = drafts.open({ kind: "letter", subject: key, sinceMs });
+  const draft = (): string => stored.text() ?? "";
   const letter = createMemo(() => cleanText(draft()));
   const excess = createMemo(() => excessCharacters(letter(), letterLimit));
   const remaining = createMemo(() => letterLimit.characters - charactersOf(letter()).length);
@@ -168,7 +160,7 @@ const Composer = (props: ComposerProps) => {
     const submitted = draft();
     const result = await feedback.request("writeLetter", [key, submitted]);
     if (!result.ok) return;
-    if (draft() === submitted) saveDraft("");
+    stored.settle(submitted);
     props.onSent();
   };
 
@@ -195,7 +187,7 @@ const Composer = (props: ComposerProps) => {
           aria-label={texts.field}
           aria-invalid={excess() > 0}
           aria-describedby="letter-error"
-          onInput={({ currentTarget }) => saveDraft(currentTarget.value)}
+          onInput={({ currentTarget }) => stored.set(currentTarget.value || undefined)}
           onKeyDown={(event) =>
             event.key === "Enter" && (event.ctrlKey || event.metaKey) && send(event)
           }

@@ -1,7 +1,7 @@
 /**
  * The history of letters and games with one friend, oldest first. All unread letters are collapsed
- * into one envelope, at the position of the newest. They are marked as read only when the user
- * opens the envelope.
+ * into one envelope at the end, even those that were written earlier. They are marked as read only
+ * when the user opens the envelope, and stay in its place until the conversation is closed.
  */
 
 import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
@@ -25,7 +25,13 @@ import { daysBetween } from "../../../context/time.ts";
 import { Link } from "../../../navigation/navigation.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { FlagLink } from "../../moderation/report-links.tsx";
-import { describeDelivery, findLinks, isDeliveryError } from "./letter-display.ts";
+import {
+  arrangeEntries,
+  describeDelivery,
+  findLinks,
+  isDeliveryError,
+  type Opening,
+} from "./letter-display.ts";
 
 const pageSize = 30;
 
@@ -52,20 +58,18 @@ export const History = (props: { readonly friend: FriendView }) => {
 
   // Track opened letters locally too, so that the user can read a letter even if persisting its
   // read state fails.
-  const [openedIds, setOpenedIds] = createSignal<ReadonlySet<string>>(new Set());
+  const [openings, setOpenings] = createSignal<readonly Opening[]>([]);
+  const openedIds = createMemo(() => new Set(openings().flatMap(({ ids }) => ids)));
   const sealed = createMemo(() =>
     letters().filter(({ id, state }) => state === "unread" && !openedIds().has(id)),
   );
-  const rows = createMemo(() => {
-    const hidden = new Set<ConversationEntry>(sealed().slice(0, -1));
-    return entries().filter((entry) => !hidden.has(entry));
-  });
+  const rows = createMemo(() => arrangeEntries(entries(), sealed(), openings()));
   const lastOwnLetter = createMemo(() => letters().findLast(({ isMine }) => isMine));
 
   const openEnvelope = (): void => {
     const opened = sealed();
     const ids = opened.map(({ id }) => id);
-    setOpenedIds(new Set([...openedIds(), ...ids]));
+    setOpenings([...openings(), { ids, afterId: rows().at(-2)?.id }]);
     void client.request("markRead", [key, ids]);
     const firstPaper = opened[0] && document.getElementById(paperId(opened[0]));
     if (!isTyping()) firstPaper?.focus({ preventScroll: true });

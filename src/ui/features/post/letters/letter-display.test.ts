@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { letters } from "../../../../locales/en/post.ts";
 import { asShownName } from "../../../../shared/display-name.ts";
-import { describeDelivery, findLinks } from "./letter-display.ts";
+import { arrangeEntries, describeDelivery, findLinks } from "./letter-display.ts";
 
 test.each([
   ["pending", "open", /^Sending/],
@@ -38,4 +38,11 @@ test.each([
   const runs = findLinks(text);
   expect(runs.flatMap(({ href }) => href ?? [])).toEqual(hrefs);
   expect(runs.map((run) => run.text).join("")).toBe(text);
+});
+
+test("an unread letter is last, however early it was written, and stays there once it is opened", () => {
+  const [early, a, b, reply] = ["early", "a", "b", "reply"].map((id) => ({ id }));
+  expect(arrangeEntries([early!, a!, b!], [early!], [])).toEqual([a, b, early]);
+  const opened = [{ ids: ["early"], afterId: "b" }];
+  expect(arrangeEntries([early!, a!, b!, reply!], [], opened)).toEqual([a, b, early, reply]);
 });

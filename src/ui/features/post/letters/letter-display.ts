@@ -1,8 +1,35 @@
-/** Helpers to display a letter: its delivery status, and the links in its text. */
+/** Helpers to display a letter: its place in the conversation, its delivery status, and the links in its text. */
 
+import { isOverLimit } from "../../../../app/base/mail-limits.ts";
 import type { MailboxState, MailState } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { ShownName } from "../../../../shared/display-name.ts";
+
+/** The letters of an envelope that the user has opened, and the entry that stood above it. */
+export interface Opening {
+  readonly ids: readonly string[];
+  readonly afterId: string | undefined;
+}
+
+/**
+ * Returns the rows of a conversation. Opened letters stay where their envelope was, and the last sealed
+ * letter stands for the envelope at the end.
+ */
+export function arrangeEntries<Entry extends { readonly id: string }>(
+  entries: readonly Entry[],
+  sealed: readonly Entry[],
+  openings: readonly Opening[],
+): readonly Entry[] {
+  const moved = new Set([...sealed.map(({ id }) => id), ...openings.flatMap(({ ids }) => ids)]);
+  const rows = entries.filter(({ id }) => !moved.has(id));
+  for (const { ids, afterId } of openings) {
+    const opened = entries.filter(({ id }) => ids.includes(id));
+    const above = rows.findIndex(({ id }) => id === afterId);
+    // The entry of a game disappears with the game's next move.
+    rows.splice(above < 0 && afterId !== undefined ? rows.length : above + 1, 0, ...opened);
+  }
+  return [...rows, ...sealed.slice(-1)];
+}
 
 interface DeliveryContext {
   readonly friendName: ShownName;
@@ -22,7 +49,7 @@ export function describeDelivery(
 }
 
 export const isDeliveryError = (state: MailState | undefined) =>
-  state === "full" || state === "rejected" || state === "unconfirmed" || state === "erased";
+  isOverLimit(state) || state === "rejected" || state === "unconfirmed" || state === "erased";
 
 export interface TextRun {
   readonly text: string;

@@ -1,0 +1,139 @@
+/**
+ * The one store for text that the user has typed, but not yet sent or saved. It is in local storage,
+ * which is written synchronously, so a killed app loses nothing. Secrets, such as a pasted backup, must
+ * not be stored here.
+ *
+ * Invariants:
+ * 1. A draft ends only when it is sent or discarded.
+ * 2. A tab changes only the draft that it shows. Typing into a field without a draft starts a new one,
+ *    so two tabs can have different drafts for one field.
+ * 3. A field opens with this tab's draft, or else with the newest. Tabs that show the same draft follow
+ *    each other's changes.
+ * 4. When a draft has been sent, the field shows the next one, if there is any.
+ *
+ * The name of a stored draft is `KIND-draft:OWNER:SUBJECT TIME`. The time is that of its first keystroke.
+ * Session storage maps the part before the time to the name of the draft that this tab shows.
+ */
+import { createSignal, untrack } from "solid-js";
+import type { PageStorage } from "./page-storage.ts";
+
+export interface DraftField {
+  readonly kind: "letter" | "postcard" | "note" | "report" | "nickname" | "name" | "site";
+  /** What distinguishes the fields of a kind, such as the key of a letter's recipient. */
+  readonly subject?: string;
+  /** Drafts from before this time belong to something that has ended, such as a friendship. */
+  readonly sinceMs?: number;
+}
+
+export interface Draft {
+  /** Reactive. Undefined if there is no draft. */
+  text(): string | undefined;
+  /** Replaces the text. Undefined discards the draft. */
+  set(text: string | undefined): void;
+  /** Empties the field, and leaves its draft for later. */
+  setAside(): void;
+  /** Ends the draft after `text` has been sent, unless the user has gone on typing. */
+  settle(text: string | undefined): void;
+}
+
+export interface Drafts {
+  /** Call it when the field is created. */
+  open(field: DraftField): Draft;
+  /** Returns all drafts of a field, oldest first. Reactive. */
+  list(field: DraftField): readonly string[];
+  /** Discards the drafts of all tabs for a field. */
+  discard(field: DraftField): void;
+  /** Returns whether the browser has refused to store a draft, which then ends with this page. */
+  isVolatile(): boolean;
+  /** Call it when another tab may have changed the storage. */
+  refresh(): void;
+}
+
+export interface DraftsDeps {
+  readonly storage: PageStorage;
+  readonly session: PageStorage;
+  /** Returns the public key of the user's nara. Reactive. */
+  owner(): string;
+  nowMs(): number;
+}
+
+export function createDrafts({ storage, session, owner, nowMs }: DraftsDeps): Drafts {
+  const [track, refresh] = createSignal(undefined, { equals: false });
+  const volatile = new Map<string, string>();
+  const shown = new Map<string, string | undefined>();
+
+  const keyOf = ({ kind, subject = "" }: DraftField): string =>
+    `${kind}-draft:${owner()}:${subject}`;
+  const read = (name: string | undefined): string | undefined => {
+    track();
+    return name === undefined ? undefined : (volatile.get(name) ?? storage.read(name));
+  };
+  const write = (name: string, text: string | undefined): void => {
+    if (storage.write(name, text) || text === undefined) volatile.delete(name);
+    else volatile.set(name, text);
+    refresh();
+  };
+  const namesOf = (field: DraftField): string[] => {
+    track();
+    const names = new Set([...storage.names(), ...volatile.keys()]);
+    return [...names].filter((name) => name.split(" ")[0] === keyOf(field)).sort();
+  };
+
+  const shownName = (field: DraftField): string | undefined =>
+    shown.get(keyOf(field)) ?? session.read(keyOf(field));
+  const show = (field: DraftField, name: string | undefined): void => {
+    shown.set(keyOf(field), name);
+    session.write(keyOf(field), name);
+    refresh();
+  };
+
+  const open = (field: DraftField): Draft => {
+    const { sinceMs = 0 } = field;
+    const text = () => read(shownName(field));
+    const add = (typed: string): void => {
+      const afterOthersMs = (timeOf(namesOf(field).at(-1)) ?? 0) + 1;
+      const name = `${keyOf(field)} ${Math.ceil(Math.max(nowMs(), sinceMs, afterOthersMs))}`;
+      write(name, typed);
+      show(field, name);
+    };
+    const set = (typed: string | undefined): void => {
+      const name = shownName(field);
+      if (name !== undefined && text() !== undefined) write(name, typed);
+      else if (typed !== undefined) add(typed);
+    };
+    const showNewest = (): void => show(field, namesOf(field).at(-1));
+
+    for (const name of namesOf(field))
+      if ((timeOf(name) ?? sinceMs) < sinceMs) write(name, undefined);
+    if (text() === undefined) showNewest();
+    return {
+      text,
+      set,
+      setAside: () => show(field, undefined),
+      settle(sent) {
+        if (text() !== sent) return;
+        set(undefined);
+        showNewest();
+      },
+    };
+  };
+
+  return {
+    open: (field) => untrack(() => open(field)),
+    list: (field) => namesOf(field).flatMap((name) => read(name) ?? []),
+    discard(field) {
+      for (const name of namesOf(field)) write(name, undefined);
+    },
+    isVolatile() {
+      track();
+      return volatile.size > 0;
+    },
+    refresh: () => refresh(),
+  };
+}
+
+/** Returns undefined for a letter that an earlier release has stored. */
+function timeOf(name: string | undefined): number | undefined {
+  const time = name?.split(" ")[1];
+  return time === undefined ? undefined : Number(time);
+}
