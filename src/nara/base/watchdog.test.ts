@@ -28,6 +28,15 @@ test("a slow transfer is not interrupted, but the next step has its own timeout"
   expect(probe).not.toHaveBeenCalled();
 });
 
+test("unanswered requests bring the probe forward, however many follow", async () => {
+  const { clock, onStalled, watchdog } = start();
+  for (let second = 0; second < 15; second++) {
+    watchdog.suspect();
+    await clock.advance(1000);
+  }
+  expect(onStalled).toHaveBeenCalledOnce();
+});
+
 test("a process that was suspended gets time to read what has arrived", async () => {
   const { clock, onStalled, watchdog } = start();
   watchdog.expect();

@@ -90,8 +90,9 @@ export function createWatchdog(deps: WatchdogDeps): Watchdog {
       if (state === "idle") enter("due", limits().timeoutMs);
     },
     suspect() {
-      probeAtMs = Math.min(probeAtMs, clock.monotonicMs() + suspiciousMs);
-      if (state === "idle" && probeAtMs < firesAtMs) enter("idle", suspiciousMs);
+      const soonMs = clock.monotonicMs() + suspiciousMs;
+      probeAtMs = Math.min(probeAtMs, soonMs);
+      if (state === "idle" && soonMs < firesAtMs) enter("idle", suspiciousMs);
     },
     stop,
   };
