@@ -269,11 +269,7 @@ export const inviting = {
   whatFriendsDo: "Friends can send each other sealed letters, even while one of them is away.",
   haveNaraElsewhere:
     "Already have a nara in the app or another browser? Copy this link and paste it there, under Invite a friend › I have an invitation.",
-  alreadyAccepted: <Part>(name: Part) => [
-    "You've already accepted this invitation from ",
-    name,
-    ".",
-  ],
+  alreadyAccepted: <Part>(name: Part) => [name, " invited you, and you've already accepted."],
   worksOnce:
     "An invitation works once for each person. If your letters aren't delivered, ask for a new one.",
   noRoom: (max: number) =>

@@ -225,7 +225,7 @@ export const inviting: typeof english.inviting = {
     "¿Ya tienes un nara en la app o en otro navegador? Copia este enlace y pégalo allí, en Invitar a alguien › Tengo una invitación.",
   accept: "Aceptar",
   connecting: "Esperando la conexión…",
-  alreadyAccepted: (name) => ["Ya aceptaste esta invitación de ", name, "."],
+  alreadyAccepted: (name) => [name, " te invitó, y ya has aceptado."],
   worksOnce:
     "Cada invitación sirve una sola vez por persona. Si tus cartas no se entregan, pide una nueva.",
   noRoom: (max) =>

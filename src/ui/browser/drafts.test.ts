@@ -37,12 +37,26 @@ test("in any order of typing, sending, reloading and killing, every word is sent
         if (action === "reload" && shown !== undefined)
           expect(tabs[index]!.field.text()).toBe(shown);
       }
-      for (const last = openTab(storage); last.field.text() !== undefined; ) send(last);
+      while (tabs[0]!.drafts.list(letter).length > 0) send(openTab(storage));
       expect(sent.sort()).toEqual(typed.sort());
       expect(tabs.map(({ field }) => field.text())).toEqual([undefined, undefined, undefined]);
     }),
   );
 });
+
+test.for(["before", "after"])(
+  "a tab that is opened %s another has typed sends only its own text",
+  (when) => {
+    const first = openTab();
+    const early = when === "before" ? openTab(first.storage) : undefined;
+    first.field.set("A long letter");
+    const { field, drafts } = early ?? openTab(first.storage);
+    field.set("ok");
+    field.settle("ok");
+    expect([first.field.text(), field.text()]).toEqual(["A long letter", undefined]);
+    expect(drafts.listAll("letter")).toEqual(["A long letter"]);
+  },
+);
 
 test("what is typed during a send stays", () => {
   const { field } = openTab();

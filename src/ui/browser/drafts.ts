@@ -1,7 +1,7 @@
 /**
  * The one store for text that the user has typed, but not yet sent or saved. It is in local storage,
- * which is written synchronously, so a killed app loses nothing. Secrets, such as a pasted backup, must
- * not be stored here.
+ * which is written synchronously, so a killed app loses nothing. Secrets, such as a pasted backup or a
+ * broker's address with its password, must not be stored here.
  *
  * Invariants:
  * 1. A draft ends only when it is sent or discarded.
@@ -9,7 +9,8 @@
  *    so two tabs can have different drafts for one field.
  * 3. A field opens with this tab's draft, or else with the newest. Tabs that show the same draft follow
  *    each other's changes.
- * 4. When a draft has been sent, the field shows the next one, if there is any.
+ * 4. Typing over a draft that a field has merely opened with starts a new one, because another tab may
+ *    still be writing it.
  *
  * The name of a stored draft is `KIND-draft:OWNER:SUBJECT TIME`. The time is that of its first keystroke.
  * Session storage maps the part before the time to the name of the draft that this tab shows.
@@ -41,6 +42,8 @@ export interface Drafts {
   open(field: DraftField): Draft;
   /** Returns all drafts of a field, oldest first. Reactive. */
   list(field: DraftField): readonly string[];
+  /** Returns the drafts of a kind, whatever their subject. Reactive. */
+  listAll(kind: DraftField["kind"]): readonly string[];
   /** Discards the drafts of all tabs for a field. */
   discard(field: DraftField): void;
   /** Returns whether the browser has refused to store a draft, which then ends with this page. */
@@ -73,11 +76,12 @@ export function createDrafts({ storage, session, owner, nowMs }: DraftsDeps): Dr
     else volatile.set(name, text);
     refresh();
   };
-  const namesOf = (field: DraftField): string[] => {
+  const allNames = (): string[] => {
     track();
-    const names = new Set([...storage.names(), ...volatile.keys()]);
-    return [...names].filter((name) => name.split(" ")[0] === keyOf(field)).sort();
+    return [...new Set([...storage.names(), ...volatile.keys()])].sort();
   };
+  const namesOf = (field: DraftField): string[] =>
+    allNames().filter((name) => name.split(" ")[0] === keyOf(field));
 
   const shownName = (field: DraftField): string | undefined =>
     shown.get(keyOf(field)) ?? session.read(keyOf(field));
@@ -97,23 +101,23 @@ export function createDrafts({ storage, session, owner, nowMs }: DraftsDeps): Dr
       show(field, name);
     };
     const set = (typed: string | undefined): void => {
-      const name = shownName(field);
-      if (name !== undefined && text() !== undefined) write(name, typed);
+      const [name, before] = [shownName(field), text()];
+      const isTypedOver = isAdopted && before && typed && !continues(typed, before);
+      isAdopted = false;
+      if (name !== undefined && before !== undefined && !isTypedOver) write(name, typed);
       else if (typed !== undefined) add(typed);
     };
-    const showNewest = (): void => show(field, namesOf(field).at(-1));
 
     for (const name of namesOf(field))
       if ((timeOf(name) ?? sinceMs) < sinceMs) write(name, undefined);
-    if (text() === undefined) showNewest();
+    let isAdopted = text() === undefined;
+    if (isAdopted) show(field, namesOf(field).at(-1));
     return {
       text,
       set,
       setAside: () => show(field, undefined),
       settle(sent) {
-        if (text() !== sent) return;
-        set(undefined);
-        showNewest();
+        if (text() === sent) set(undefined);
       },
     };
   };
@@ -121,6 +125,8 @@ export function createDrafts({ storage, session, owner, nowMs }: DraftsDeps): Dr
   return {
     open: (field) => untrack(() => open(field)),
     list: (field) => namesOf(field).flatMap((name) => read(name) ?? []),
+    listAll: (kind) =>
+      allNames().flatMap((name) => (name.startsWith(keyOf({ kind })) && read(name)) || []),
     discard(field) {
       for (const name of namesOf(field)) write(name, undefined);
     },
@@ -136,4 +142,12 @@ export function createDrafts({ storage, session, owner, nowMs }: DraftsDeps): Dr
 function timeOf(name: string | undefined): number | undefined {
   const time = name?.split(" ")[1];
   return time === undefined ? undefined : Number(time);
+}
+
+/** Returns whether an edit has kept at least half of a text, at its start and at its end. */
+function continues(typed: string, before: string): boolean {
+  const indexes = Array.from(before, (_, index) => index);
+  const start = indexes.find((index) => typed[index] !== before[index]) ?? before.length;
+  const end = indexes.find((index) => typed.at(-1 - index) !== before.at(-1 - index)) ?? 0;
+  return 2 * (start + end) >= before.length;
 }

@@ -84,6 +84,7 @@ export function useSubject(subject: Accessor<string>) {
   const resolved = createMemo<ResolvedSubject>((before) => resolveSubject(view, subject(), before));
   return {
     name: createMemo(() => resolved().name),
+    key: () => resolved().key,
     friend: () => keys().friendWith(resolved().key),
     blocked: () => findBlocked(view, resolved().key),
   };

@@ -7,10 +7,11 @@ import { createComputed, createEffect, createMemo, createSignal, onCleanup } fro
 import { asNeighbour, browserBadge, isPersonalityKnown } from "../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { lookUpNara } from "../navigation/embedding.ts";
+import { retypedName } from "../../shared/addresses.ts";
 import { shownOnline } from "../connection/connection-status.ts";
 import { withCharacter } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
+import { lookUpNara } from "../navigation/embedding.ts";
 import { findBlocked, relationTo, subjectOf, useSubject } from "./friend-names.ts";
 
 export type ProfileSubject = ReturnType<typeof createProfileSubject>;
@@ -23,12 +24,29 @@ export type ProfileSubject = ReturnType<typeof createProfileSubject>;
 export function createProfileSubject(subject: () => string) {
   const { appearanceOf, client, introduceResident, keys, names } = usePage();
   const { view } = client;
-  const { name, friend } = useSubject(subject);
+  const { name: meantName, friend } = useSubject(subject);
+  // What looks retyped, such as "MacBook", may be the exact name of a nara that only the server knows.
+  const [exactName, setExactName] = createSignal<string>();
+  const name = (): string => (exactName() === subject() ? subject() : meantName());
+  createComputed(() => {
+    const typed = subject();
+    const looksRetyped = typed !== meantName() && retypedName(typed) === meantName();
+    if (!looksRetyped || !isValidPeerName(typed) || client.lacks("embeds")) return;
+    onCleanup(
+      lookUpNara(
+        { name: typed },
+        (nara) => void (nara && setExactName(typed)),
+        () => {},
+      ),
+    );
+  });
   const isMe = (): boolean => name() === view.me.name && friend() === undefined;
   const neighbour = () => {
     const found = friend();
     const listed = view.neighbours.find(({ name: listedName, publicKey: key }) =>
-      found ? key === found.key : listedName === name() || [key, subjectOf({ key })].includes(subject()),
+      found
+        ? key === found.key
+        : listedName === name() || [key, subjectOf({ key })].includes(subject()),
     );
     return listed ?? (found && asNeighbour(found));
   };

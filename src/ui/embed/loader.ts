@@ -34,8 +34,8 @@ const script = document.currentScript as HTMLScriptElement;
 const maxHeight = 1000;
 const defaultHeight = 240;
 /**
- * An iframe that posts no message in this time is reloaded. The files that it has received by then
- * are cached, so even a slow link makes progress.
+ * An iframe that posts no message in this time is reloaded. Each attempt gets a little longer, so that
+ * even a slow link succeeds, and a server that is down is asked ever less often.
  */
 const timeoutMs = 20_000;
 
@@ -93,6 +93,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   #news = "";
   #hasReceivedMessage = false;
   #retryTimer: number | undefined;
+  #retries = 0;
 
   constructor() {
     super();
@@ -184,16 +185,20 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   #reloadIfUnresponsive(delayMs: number): void {
     clearTimeout(this.#retryTimer);
     if (this.#hasReceivedMessage) return;
-    this.#retryTimer = window.setTimeout(() => {
-      if (!this.#frame.isConnected) return;
-      // Add a cache-busting parameter, because the browser may have cached a bad response for the
-      // previous URL.
-      const next = new URL(this.#frame.src);
-      next.searchParams.set("try", String(Date.now()));
-      this.#frame.remove();
-      this.#frame.src = next.href;
-      this.#insertFrame();
-    }, delayMs);
+    this.#retryTimer = window.setTimeout(
+      () => {
+        if (!this.#frame.isConnected) return;
+        // Add a cache-busting parameter, because the browser may have cached a bad response for the
+        // previous URL.
+        const next = new URL(this.#frame.src);
+        next.searchParams.set("try", String(Date.now()));
+        this.#retries += 1;
+        this.#frame.remove();
+        this.#frame.src = next.href;
+        this.#insertFrame();
+      },
+      delayMs * (1 + this.#retries / 2),
+    );
   }
 
   wave(): void {

@@ -51,7 +51,13 @@ const trackingParameter = /^(utm_\w+|\w+clid|igshid|mc_\w+|ref)$/;
 const mayBelongToLogin = (url: URL): boolean =>
   viewsSharedWithLogins.includes(viewNameAt(url)) &&
   [...url.searchParams.keys()].some((name) => !trackingParameter.test(name));
-const loginTimeoutMs = 5000;
+
+/** Resolves with undefined if the request fails, or has no response in time. */
+const inTime = (fetched: Promise<Response>, timeoutMs: number) =>
+  new Promise<Response | undefined>((resolve) => {
+    fetched.then(resolve, () => resolve(undefined));
+    setTimeout(resolve, timeoutMs);
+  });
 
 // The first listener that responds wins, so this one must precede that of the precache.
 self.addEventListener("fetch", (event) => {
@@ -59,17 +65,14 @@ self.addEventListener("fetch", (event) => {
   if (request.mode !== "navigate" || request.method !== "GET") return;
   const url = new URL(request.url);
   if (url.pathname.replace(/\/$/, "") === `${basePath}lab`)
-    event.respondWith(fetch(request).catch(() => offlineLabPage(url)));
+    event.respondWith(inTime(fetch(request), 15_000).then((lab) => lab ?? offlineLabPage(url)));
   else if (hasServer && mayBelongToLogin(url)) event.respondWith(serveLoginOrApp(request));
 });
 
 /** Lets a login proxy respond to a navigation. If none does in time, serves the cached app. */
 async function serveLoginOrApp(request: Request): Promise<Response> {
   const fetched = fetch(request);
-  const response = await new Promise<Response | undefined>((resolve) => {
-    fetched.then(resolve, () => resolve(undefined));
-    setTimeout(resolve, loginTimeoutMs);
-  });
+  const response = await inTime(fetched, 5000);
   if (response && findInterception(response) !== undefined) return response;
   return (await matchPrecache("index.html")) ?? fetched;
 }
@@ -100,9 +103,10 @@ async function toCacheable(path: string, response: Response): Promise<Response |
 
 /**
  * A download with an integrity check shows no progress, so it has a deadline instead of a watchdog.
- * The browser would otherwise hold back all further updates for minutes.
+ * The browser would otherwise hold back all further updates for minutes. The second attempt gets
+ * longer, for a slow link.
  */
-const deadline = (): AbortSignal => AbortSignal.timeout(60_000);
+const deadline = (timeoutMs = 60_000): AbortSignal => AbortSignal.timeout(timeoutMs);
 
 addPlugins([
   {
@@ -112,7 +116,7 @@ addPlugins([
     // Called when a download fails, or fails its integrity check.
     async handlerDidError({ request, event }) {
       // Bypass the HTTP cache, which also replaces a bad response in it.
-      const fresh = await fetch(request, { cache: "reload", signal: deadline() });
+      const fresh = await fetch(request, { cache: "reload", signal: deadline(180_000) });
       // During an install, fail, so that the page retries the install. At other times, the file has
       // been evicted from the precache, so serve the server's version even if its hash differs.
       return event.type === "install" ? undefined : fresh;

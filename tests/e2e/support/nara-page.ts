@@ -132,13 +132,6 @@ export const timeline = (page: Page): Locator =>
 /** Locates the open conversation, whether it is a sheet or a pane beside the inbox. */
 export const conversation = (page: Page): Locator => page.locator(".conversation");
 
-/** Tries to close the page, expects a `beforeunload` prompt, and dismisses it. */
-export async function expectUnloadPrompt(page: Page): Promise<void> {
-  const prompt = page.waitForEvent("dialog");
-  await page.close({ runBeforeUnload: true });
-  await (await prompt).dismiss();
-}
-
 /** Closes a nara's last page, and waits for the end of its worker, which outlives the page. */
 export async function closeLastPage(page: Page): Promise<void> {
   const pageSession = await page.context().newCDPSession(page);

@@ -90,7 +90,7 @@ test("a letter outlives another tab's letter and its friend's nara, but not the 
 }) => {
   const { ana, ben, friend, code } = await befriend(browser);
   await openView(ana, `/accept#${code}`);
-  await expect(ana.getByText("You've already accepted this invitation")).toBeVisible();
+  await expect(ana.getByText("you've already accepted")).toBeVisible();
   await ana.getByRole("button", { name: "Write a letter" }).click();
   const other = await ana.context().newPage();
   await other.goto(`${server.url}/Letters/${friend.name.toUpperCase()}/`);
@@ -102,7 +102,10 @@ test("a letter outlives another tab's letter and its friend's nara, but not the 
   await other.close();
   await expect(ana.getByLabel("Your letter")).toHaveValue("A long letter");
 
-  await sendCommand(ben, "erase", []);
+  await openView(ben, "/settings");
+  await ben.getByText("Delete my nara").click();
+  await ben.getByLabel("I understand").check();
+  await ben.getByRole("button", { name: /^Delete / }).click();
   await expect(ana.getByLabel("Your unsent letter")).toHaveValue("A long letter");
   await openView(ana, `/nara/${friend.name}`);
   await ana.getByRole("button", { name: "Remove friend" }).click();

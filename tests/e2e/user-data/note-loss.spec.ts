@@ -69,7 +69,7 @@ test("a note without confidants moves to another device, and a draft that stays 
   await expect(phone.getByRole("heading", { name: shortName(name), level: 1 })).toBeVisible();
   await openView(phone, "/notebook");
   await expect(phone.getByLabel("Your note")).toHaveValue("milk");
-  await expect(page.getByLabel("Unsaved text from your notebook")).toHaveValue("milk and eggs");
+  await expect(page.getByLabel("Your unfinished text")).toHaveValue("milk and eggs");
 
   await test.step("the draft and a change from the other device become two versions", async () => {
     await phone.getByLabel("Your note").fill("tea");
@@ -93,6 +93,7 @@ test("a note without confidants moves to another device, and a draft that stays 
     await page.getByRole("button", { name: "Delete this version" }).waitFor();
     await expect(other).toHaveText("milk and eggs");
     await page.getByRole("button", { name: "Delete this version" }).click();
+    await page.getByRole("button", { name: "Delete", exact: true }).click();
     await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
     await expect(other).toHaveCount(0);
     await expect(field).toHaveValue("tea");

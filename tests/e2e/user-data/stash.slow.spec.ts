@@ -1,13 +1,7 @@
 /** A note that confidants store is recovered in another browser (docs/explanation/events.md). */
 import { type Browser, expect, type Locator, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
-import {
-  expectUnloadPrompt,
-  naraNameOn,
-  neighbours,
-  openView,
-  visitAfterBirth,
-} from "../support/nara-page.ts";
+import { naraNameOn, neighbours, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
 
@@ -72,7 +66,6 @@ test("a soul that is imported in another browser recovers its note", async ({ br
   await expect(notebook.getByText("Your note is safe")).toBeVisible();
   await notebook.getByLabel("Your note").fill("a mistake");
   await expect(notebook.getByText("Saved.", { exact: true })).toHaveCount(0);
-  await expectUnloadPrompt(first.page);
   await notebook.getByRole("button", { name: "Discard changes" }).click();
   await expect(notebook.getByLabel("Your note")).toHaveValue(noteText);
   expect(await axeViolationsOf(first.page)).toEqual([]);
@@ -91,7 +84,7 @@ test("a soul that is imported in another browser recovers its note", async ({ br
   await newSettings.getByText("Use a backup file").click();
   await newSettings.getByLabel("Or paste its contents").fill(soul ?? "");
   await newSettings.getByRole("button", { name: "Check" }).click();
-  await expect(newSettings.getByText("Your notebook has unsaved text")).toBeVisible();
+  await expect(newSettings.getByText("You have an unfinished note")).toBeVisible();
   await newSettings.getByRole("button", { name: "Continue as" }).click();
   await expect.poll(() => naraNameOn(second.page)).toBe(first.name);
   await expect(newSettings).toHaveCount(0);

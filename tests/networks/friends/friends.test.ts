@@ -10,6 +10,8 @@ import { userDataService } from "../../../src/app/user-data/user-data.ts";
 import { err } from "../../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
 import { unknownHost } from "../../../src/nara/identity/host.ts";
+import { limits } from "../../../src/server/base/limits.ts";
+import { createDailyQuota } from "../../../src/server/store/capacity.ts";
 import { seedOf } from "../../support/network.ts";
 import { mailTools, startPostNetwork } from "../../support/post-network.ts";
 
@@ -233,6 +235,21 @@ test("however many accept one invitation, each either becomes a friend or is tol
   await done(returned.removeFriend(strangerKey(1)));
   await done(dora.acceptInvitation(code));
   expect(friendOf(dora)?.standing).toBe("friend");
+});
+
+test("a letter beyond the address's daily limit says so, and is sent on the next day", async () => {
+  const { open, close, done, server, clock, ben, anaKey, benKey } = await invitedAndAccepted();
+  await close(ben);
+  const quota = createDailyQuota(clock, { ...limits.daily, mail: { entries: 1, bytes: 1e6 } });
+  const connection = server.createConnection({ name: "ben", key: benKey, quota });
+  await connection.connect();
+  const limited = await open("ben", { server: connection });
+  await done(limited.writeLetter(anaKey, "First"));
+  await done(limited.writeLetter(anaKey, "Second"));
+  expect(friendOf(limited)?.lastLetter?.state).toBe("quota");
+  await clock.sleep({ days: 1 });
+  await clock.pass({ minutes: 1 });
+  expect(friendOf(limited)?.lastLetter?.state).toBe("sent");
 });
 
 test("an invitation that was accepted is known as such, even after it has expired", async () => {

@@ -35,12 +35,15 @@ export const notebook = {
       `${count} of ${wanted} copies stored. Looking for more neighbours…`,
     safe: "Your note is safe with these neighbours.",
   },
-  unsavedText: "Unsaved text from your notebook",
-  draftWarning: "Your notebook has unsaved text. Copy it first so you don't lose it.",
+  unsavedText: "Your unfinished text",
+  draftWarning:
+    "You have an unfinished note, letter or postcard. Copy it first so you don't lose it.",
   otherVersion: "Another version of your note",
   otherVersionStays: "Both versions are kept until you delete one.",
   useOther: "Use this note",
   deleteOther: "Delete this version",
+  deleteWarning: "This deletes that version on all your devices. It can't be undone.",
+  confirmDelete: "Delete",
   confidantsTitle: "Confidants",
   storedForOthers: (owners: number) =>
     `Your nara is looking after ${owners === 1 ? "a note" : `${owners} notes`} for others.`,

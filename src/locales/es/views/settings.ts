@@ -33,12 +33,15 @@ export const notebook: typeof english.notebook = {
       `Copias guardadas: ${count} de ${wanted}. Buscando más vecinos…`,
     safe: "Tu nota está a salvo con estos vecinos.",
   },
-  unsavedText: "Texto sin guardar de tu cuaderno",
-  draftWarning: "Tienes texto sin guardar en el cuaderno. Cópialo antes para no perderlo.",
+  unsavedText: "Tu texto sin terminar",
+  draftWarning:
+    "Tienes una nota, una carta o una postal sin terminar. Cópiala antes para no perderla.",
   otherVersion: "Otra versión de tu nota",
   otherVersionStays: "Las dos versiones se conservan hasta que borres una.",
   useOther: "Usar esta nota",
   deleteOther: "Borrar esta versión",
+  deleteWarning: "Esa versión se borrará en todos tus dispositivos. No se puede deshacer.",
+  confirmDelete: "Borrar",
   confidantsTitle: "Confidentes",
   storedForOthers: (owners) =>
     `Tu nara cuida ${owners === 1 ? "una nota ajena" : `${owners} notas ajenas`}.`,

@@ -269,7 +269,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
 
   return {
     note: () => versions[0],
-    earlier: () => versions[1],
+    earlier: () => versions.slice(1).find(({ text }) => text !== ""),
     isSearching: () => search.phase() === "searching" && link !== "lost",
     situation,
     step,

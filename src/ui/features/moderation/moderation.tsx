@@ -64,7 +64,7 @@ export const BlockedSheet = (props: { readonly nara: NamedKey }) => (
 );
 
 /** Shows the draft of a letter that cannot be sent, so that the user can copy it. */
-const UnsentLetter = (props: { readonly to: string }) => {
+export const UnsentLetter = (props: { readonly to: string }) => {
   const { drafts } = usePage();
   const texts = useTexts("letters");
   const field = () => ({ kind: "letter", subject: props.to }) as const;

@@ -4,15 +4,15 @@ import { Show } from "solid-js";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViewTexts } from "../../context/view-texts.ts";
-import { isOnlyInMemory, listNoteDrafts } from "./note-status.ts";
+import { isOnlyInMemory, listUnsavedTexts } from "./note-status.ts";
 
 /**
- * Warns that the user's private note or its draft would be lost. Place it beside an action that
+ * Warns that the user's private note or a draft would be lost. Place it beside an action that
  * stops the nara or leaves the page.
  */
 export const NoteLossWarning = () => {
   const { client, drafts } = usePage();
-  const hasDraft = (): boolean => listNoteDrafts(drafts).length > 0;
+  const hasDraft = (): boolean => listUnsavedTexts(drafts).length > 0;
   const texts = useViewTexts("notebook");
   return (
     <Show when={hasDraft() || isOnlyInMemory(client)}>
@@ -41,14 +41,13 @@ export const FriendsStayWarning = () => {
 };
 
 /**
- * Shows the unsaved draft of the note on screens where the notebook is unavailable, so that the
- * user can copy the text.
+ * Shows the drafts on screens where their fields are unavailable, so that the user can copy them.
  */
 export const UnsavedText = () => {
   const { drafts } = usePage();
   const texts = useViewTexts("notebook");
   return (
-    <Show when={listNoteDrafts(drafts).join("\n\n")}>
+    <Show when={listUnsavedTexts(drafts).join("\n\n")}>
       {(text) => (
         <div class="splash-card">
           <label for="unsaved-text">{texts.unsavedText}</label>

@@ -56,14 +56,16 @@ export function openNoteDraft(drafts: Drafts) {
   return {
     value: (): NoteDraft | undefined => parseJsonAs(noteDraftSchema, draft.text()),
     set: (value: NoteDraft): void => draft.set(JSON.stringify(value)),
-    /** Ends the draft, and shows that of another tab, if there is one. */
-    end: (): void => draft.settle(draft.text()),
+    end: (): void => draft.set(undefined),
   };
 }
 
-/** Returns the unsaved texts of the notebook, from all tabs. */
-export const listNoteDrafts = (drafts: Drafts): readonly string[] =>
-  drafts.list({ kind: "note" }).flatMap((json) => parseJsonAs(noteDraftSchema, json)?.text || []);
+/** Returns the unsaved notes, letters and postcards of all tabs. */
+export const listUnsavedTexts = (drafts: Drafts): readonly string[] => [
+  ...drafts.listAll("note").flatMap((json) => parseJsonAs(noteDraftSchema, json)?.text || []),
+  ...drafts.listAll("letter"),
+  ...drafts.listAll("postcard"),
+];
 
 type NotePage = Pick<PageContext, "client" | "drafts">;
 

@@ -9,6 +9,7 @@
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
 import type { Note } from "../../../nara/services/stash/note.ts";
 import { maxNoteBytes } from "../../../worker/protocol.ts";
+import { Confirmation } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -34,13 +35,16 @@ export const Notebook = () => {
   const draft = openNoteDraft(drafts);
   const [note, setNote] = createSignal<Note>();
   const [earlier, setEarlier] = createSignal<Note>();
+  const [confirmingMs, setConfirmingMs] = createSignal<number>();
   let field: HTMLTextAreaElement | undefined;
   const feedback = createFeedback();
   const edited = () => draft.value() ?? { text: note()?.text ?? "", basedOnMs: note()?.savedAtMs };
   const shownText = (): string => edited().text;
   const isChanged = (): boolean => draft.value() !== undefined;
   const otherVersion = (): Note | undefined =>
-    [note(), earlier()].find((version) => version && version.savedAtMs !== edited().basedOnMs);
+    [note(), earlier()].find(
+      (version) => version?.text && version.savedAtMs !== edited().basedOnMs,
+    );
   const excess = (): number => excessBytes(shownText(), maxNoteBytes);
   const endIfSaved = (): void => {
     if (isChanged() && shownText() === (note()?.text ?? "")) draft.end();
@@ -56,8 +60,8 @@ export const Notebook = () => {
     if (!result.ok) return;
     setNote(result.value.note);
     setEarlier(result.value.earlier);
-    // A failed save must keep its draft.
-    if (!feedback.busy() && !feedback.hasFailed()) endIfSaved();
+    // After a failed save, the nara has the note only in memory, so the draft must stay.
+    if (!feedback.busy() && !feedback.hasFailed() && client.storage() === "working") endIfSaved();
   };
   createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
   // Once a confidant has stored the note, clear any error message from an earlier attempt to save.
@@ -80,6 +84,7 @@ export const Notebook = () => {
     const result = await feedback.request("writeNote", [text, replaced]);
     // The effect above would not run if the dialog has been closed meanwhile.
     await read();
+    if (result.ok) endIfSaved();
     // What the user has typed during the save continues the saved version.
     if (note()?.text === text && draft.value()?.basedOnMs === basedOnMs && isChanged())
       draft.set({ text: shownText(), basedOnMs: note()?.savedAtMs });
@@ -153,10 +158,19 @@ export const Notebook = () => {
                 >
                   {texts.useOther}
                 </button>
-                <button type="button" class="quiet" onClick={act(() => write(savedAtMs))}>
+                <button type="button" class="quiet" onClick={() => setConfirmingMs(savedAtMs)}>
                   {texts.deleteOther}
                 </button>
               </div>
+              <Show when={confirmingMs() === savedAtMs}>
+                <Confirmation
+                  warning={texts.deleteWarning}
+                  action={texts.confirmDelete}
+                  block="nearest"
+                  onConfirm={act(() => write(savedAtMs))}
+                  onCancel={act(() => setConfirmingMs(undefined))}
+                />
+              </Show>
             </Show>
           </section>
         )}

@@ -148,16 +148,20 @@ const Nickname = () => {
   const { client, drafts } = usePage();
   const texts = useViewTexts("settings");
   const { feedback, setPreferences } = createSettingChanges();
+  const { notSaved } = useViewTexts("notebook");
   const saved = createMemo(() => client.view.preferences.nickname);
-  const draft = drafts.open({ kind: "nickname" });
-  const typed = (): string => draft.text() ?? saved();
+  // A draft belongs to the nickname that it edits, so it never hides a newer one.
+  const draft = createMemo(() =>
+    drafts.open({ kind: "nickname", subject: encodeURIComponent(saved()) }),
+  );
+  const typed = (): string => draft().text() ?? saved();
   const error = useNicknameError(typed);
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     feedback.show("");
-    const nickname = typed();
+    const [nickname, submitted] = [typed(), draft()];
     if (error() || !(await setPreferences({ nickname }))) return;
-    draft.settle(nickname);
+    submitted.settle(nickname);
     feedback.show(client.storage() === "working" ? texts.saved : texts.notSaved);
   };
   return (
@@ -166,10 +170,10 @@ const Nickname = () => {
         label={texts.nickname}
         value={typed()}
         onInput={(text) => {
-          draft.set(text === saved() ? undefined : text);
+          draft().set(text === saved() ? undefined : text);
           feedback.show("");
         }}
-        hint={texts.nicknameHint}
+        hint={typed() === saved() ? texts.nicknameHint : notSaved}
         error={error()}
       >
         <button type="submit">{useTexts("common").save}</button>

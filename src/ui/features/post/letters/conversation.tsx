@@ -20,7 +20,7 @@ import { usePage } from "../../../context/page-context.ts";
 import { daysBetween } from "../../../context/time.ts";
 import { useViewTexts } from "../../../context/view-texts.ts";
 import { Link } from "../../../navigation/navigation.tsx";
-import { DeletedNotice } from "../../moderation/moderation.tsx";
+import { DeletedNotice, UnsentLetter } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";
 
@@ -43,7 +43,7 @@ export const Conversation = (props: { readonly subject: string }) => {
 const ConversationDialog = (props: { readonly subject: string }) => {
   const { names } = usePage();
   const texts = useTexts("letters");
-  const { name, friend } = useSubject(() => props.subject);
+  const { name, key, friend } = useSubject(() => props.subject);
   const profileSubject = (): string => {
     const found = friend();
     return found ? subjectOf(found) : props.subject;
@@ -60,7 +60,12 @@ const ConversationDialog = (props: { readonly subject: string }) => {
       <Show
         when={friend()?.key}
         keyed
-        fallback={<p class="story-line">{texts.notAFriend(names.shownName(name()))}</p>}
+        fallback={
+          <>
+            <p class="story-line">{texts.notAFriend(names.shownName(name()))}</p>
+            <UnsentLetter to={key() ?? ""} />
+          </>
+        }
       >
         {(_key) => <Show when={friend()}>{(found) => <Exchange friend={found()} />}</Show>}
       </Show>

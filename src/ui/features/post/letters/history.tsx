@@ -117,7 +117,9 @@ export const History = (props: { readonly friend: FriendView }) => {
         </button>
       </Show>
       <Show when={props.friend.lastLetter === null}>
-        <p class="story-line">{texts.noLetters(friendName(props.friend))}</p>
+        <Show when={props.friend.standing !== "deleted"}>
+          <p class="story-line">{texts.noLetters(friendName(props.friend))}</p>
+        </Show>
       </Show>
       {/*
        * Create the live region only once the history has loaded, so that screen readers announce
