@@ -24,6 +24,7 @@ export const addresses = {
   network: "/network",
   me: "/me",
   notebook: "/notebook",
+  devices: "/devices",
   signIn: "/sign-in",
   recovery: "/recovery-options",
   keep: "/keep",

@@ -148,6 +148,7 @@ export function createDevices(network: PostNetwork, name: string) {
       name: device,
       hooks,
       runner,
+      storage,
       values: profile.values,
       /** Returns the nara, if it is running on this device. */
       nara: () => (runner.nara().ok ? latest : undefined),

@@ -6,6 +6,7 @@
 import type { Cancel } from "../../nara/base/ports.ts";
 import { hostPort, provide, type Service } from "../../nara/runtime/service.ts";
 import { defaultStrangerPolicy, type StrangerPolicy } from "../gate/standing.ts";
+import type { DeviceKind } from "./device-kind.ts";
 import type { Hpke } from "./hpke.ts";
 import { noServer, type ServerApi } from "./server-api.ts";
 
@@ -56,6 +57,13 @@ export interface AppPorts {
    * nara stop with `stopWithoutChau`. If undefined, the nara ignores other devices.
    */
   readonly onReplaced: (() => void) | undefined;
+  /**
+   * Called when another device has signed this one out. The callback must make the nara stop with
+   * `stopWithoutChau`, and delete its soul and data.
+   */
+  readonly onSignedOut: () => void;
+  /** What the user's other devices show of this one. */
+  readonly deviceKind: DeviceKind;
 }
 
 export type AppPortsOptions = { readonly [Name in keyof AppPorts]?: AppPorts[Name] | undefined };
@@ -76,5 +84,16 @@ export const provideAppPorts = ({
   strangerPolicy = { current: () => defaultStrangerPolicy, onChange: () => () => {} },
   isOnWebsite = false,
   onReplaced,
+  onSignedOut = () => {},
+  deviceKind = {},
 }: AppPortsOptions): Service<AppPorts> =>
-  provide(appPorts, { device, unreadable, server, strangerPolicy, isOnWebsite, onReplaced });
+  provide(appPorts, {
+    device,
+    unreadable,
+    server,
+    strangerPolicy,
+    isOnWebsite,
+    onReplaced,
+    onSignedOut,
+    deviceKind,
+  });

@@ -42,6 +42,8 @@ export interface HandoverOptions extends Pick<NaraDeps, "earlierLife"> {
   /** False if the server is known to offer no sync. */
   readonly mayOfferSync: boolean;
   onStatus(status: HandoverStatus): void;
+  /** Called in place of sending anything, if another device has signed this one out. */
+  onSignedOut?(): void;
 }
 
 export interface HandoverDeps extends HandoverOptions, Pick<NaraDeps, "identity"> {

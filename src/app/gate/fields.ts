@@ -201,7 +201,7 @@ const rules = {
   endpoint: unfolded,
   contact: unfolded,
   detail: unfolded,
-  passkeyDomains: unfolded,
+  domain: unfolded,
   unreadableRecords: unfolded,
 } satisfies Record<string, TextRule>;
 

@@ -6,14 +6,17 @@
 
 import * as v from "valibot";
 import { err, ok } from "../../nara/base/result.ts";
+import { keySchema } from "../../nara/base/schemas.ts";
 import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
 import { builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
+import { postcardsService } from "../../nara/services/postcards/postcards.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { tokenSchema } from "../base/schemas.ts";
 import { type ApiParams, apiMethods } from "../base/server-api.ts";
 import { type UserData, userDataService } from "../user-data/user-data.ts";
-import { findFriend } from "./friends/contacts.ts";
+import { findEvidence, keepEvidence, listEvidence } from "./block-evidence.ts";
+import { blockedCards, findFriend } from "./friends/contacts.ts";
 import { messageRecordId, messages } from "./friends/conversations.ts";
 
 type AbuseReportParams = ApiParams<"report.send">;
@@ -27,13 +30,16 @@ const selectionSchema = v.variant("type", [
   /** A tease or gossip, whose reason can be any text. */
   v.object({ type: v.literal("event"), id: v.string() }),
   v.object({ type: v.literal("profile") }),
+  /** A postcard or an event from before a block. */
+  v.object({ type: v.literal("evidence"), id: v.string() }),
 ]);
 export type AbuseReportSelection = v.InferOutput<typeof selectionSchema>;
 
 export const abuseReportsService = builtInService({
   name: "abuse-reports",
-  needs: { userData: userDataService, ports: appPorts },
-  setup(nara, { userData, ports }) {
+  needs: { userData: userDataService, ports: appPorts, postcards: postcardsService },
+  setup(nara, { userData, ports, postcards }) {
+    keepEvidence({ ...nara, ...ports, userData }, () => postcards.views.postcards().carriedCards);
     const report = async (
       reported: AbuseReportParams["reported"],
       selection: AbuseReportSelection,
@@ -53,6 +59,12 @@ export const abuseReportsService = builtInService({
           sends: false,
           run: report,
         }),
+        /** Lists what a nara wrote before the user blocked it, newest first. Empty for other naras. */
+        listEvidence: command({
+          takes: [keySchema],
+          sends: false,
+          run: (key: string) => ok(listEvidence(userData, key)),
+        }),
       },
     };
   },
@@ -69,13 +81,17 @@ function findItem(
   selection: AbuseReportSelection,
 ): AbuseReportParams["item"] | undefined {
   if (selection.type === "postcard") return selection;
+  if (selection.type === "evidence") return findEvidence(userData, key, selection.id);
   if (selection.type === "event") {
     const event = nara.ledger.get(selection.id) ?? nara.ignoredEvents.get(selection.id);
     return event && { type: "event", signedEvent: encodeSyncEvent(event) };
   }
   if (selection.type === "profile") {
     const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
-    const nickname = neighbour?.status.nickname ?? findFriend(userData, key)?.card.nickname;
+    const nickname =
+      userData.get(blockedCards, key)?.nickname ??
+      neighbour?.status.nickname ??
+      findFriend(userData, key)?.card.nickname;
     return { type: "profile", nickname: nickname ?? "" };
   }
   const message = userData.get(messages, messageRecordId(key, selection.id));

@@ -5,6 +5,7 @@
  */
 
 import * as v from "valibot";
+import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
@@ -15,6 +16,7 @@ import { command } from "../../nara/runtime/service-api.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { apiLimits, type PushDevice, pushDeviceSchema } from "../base/server-api.ts";
 import { userDataService } from "../user-data/user-data.ts";
+import { deviceSyncService } from "./user-data/device-sync.ts";
 import { preferences } from "./user-data/preferences.ts";
 
 export interface NotificationsView {
@@ -38,8 +40,8 @@ const commandTimeoutMs = 3000;
 
 export const notificationsService = service({
   name: "notifications",
-  needs: { userData: userDataService, ports: appPorts },
-  setup(nara, { userData, ports }) {
+  needs: { userData: userDataService, ports: appPorts, sync: deviceSyncService },
+  setup(nara, { userData, ports, sync }) {
     const { server } = ports;
     const storedDevice = () => parseJsonAs(pushDeviceSchema, userData.local.get(deviceKey));
     const storedEndpoint = () => storedDevice()?.subscription.endpoint;
@@ -49,6 +51,7 @@ export const notificationsService = service({
      * endpoint.
      */
     const obsoleteEndpoints = new Set<string>();
+    const endpointChanges = createListeners<void>();
     let error: NotificationsView["error"];
     let serverKey: string | undefined;
     let isFocused = false;
@@ -57,6 +60,8 @@ export const notificationsService = service({
     const updateServer = async (): Promise<boolean> => {
       if (server.state() !== "connected") return true;
       if (!(await userData.load()).ok) return false;
+      // A device that has been signed out must not subscribe again.
+      if (!(await sync.mayContinue())) return true;
       const subscribe = storedDevice();
       const unsubscribe = [...obsoleteEndpoints].slice(-apiLimits.pushDevices);
       // On a new device that has not synced yet, the quiet hours are undefined. The server then
@@ -92,12 +97,14 @@ export const notificationsService = service({
         obsoleteEndpoints.add(previous);
         error = undefined;
       }
+      endpointChanges.notify();
       nara.viewChanged();
       await waitAtMost(nara, commandTimeoutMs, task.run());
       return ok(undefined);
     };
 
     return {
+      onEndpointChange: endpointChanges.add,
       start() {
         userData.watch(preferences, (names) => {
           if (names.includes("quietHours")) void task.run();

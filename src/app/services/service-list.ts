@@ -19,6 +19,7 @@ import { pastCloutService } from "./own-clout/past-clout.ts";
 import { recallService } from "./recall/recall.ts";
 import { rockPaperScissorsService } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import { albumService } from "./user-data/album.ts";
+import { deviceListService } from "./user-data/device-list.ts";
 import { deviceSyncService } from "./user-data/device-sync.ts";
 import { plantService } from "./user-data/plant.ts";
 import { preferencesService } from "./user-data/preferences.ts";
@@ -54,6 +55,7 @@ export const appServices = [
   unreadableRecordsService,
   abuseReportsService,
   notificationsService,
+  deviceListService,
   rockPaperScissorsService,
 ] as const;
 

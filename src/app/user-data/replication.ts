@@ -8,6 +8,8 @@
  * - A record is pending (waiting for upload) until the server has a segment with its current
  *   version. If the server loses that segment, the record becomes pending again.
  * - While sync is on, a segment is replaced only by a segment that contains all its live records.
+ * - Nothing is merged until all new segments have been read, because any of them may sign this device
+ *   out (devices.ts).
  *
  * The server lists its segments in response to each upload, so a device needs no pull between its
  * own uploads, unless that list differs from what it expects.
@@ -23,6 +25,7 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { TextCipher } from "../base/ciphers.ts";
 import { type ApiError, isUnreadable, type ServerApi } from "../base/server-api.ts";
+import { isSignedOutIn, listOrderKeys, ownDeviceId } from "./devices.ts";
 import {
   collection,
   type DataRecord,
@@ -37,7 +40,7 @@ import {
 import type { UserData } from "./user-data.ts";
 
 /** The error `storage` means that reading from or writing to the device failed. */
-export type SyncResult = Result<void, ApiError | "storage">;
+export type SyncResult = Result<void, ApiError | "storage" | "signed-out">;
 
 export interface ReplicationDeps {
   readonly userData: UserData;
@@ -82,6 +85,8 @@ export function createReplication(deps: ReplicationDeps) {
   const uploaded = new Map<string, { readonly segment: KnownSegment; readonly version: string }>();
   const pending = new Set<string>();
   const gaps = new Set<string>();
+  /** The items of the segments that have been read but not merged, which a retry need not read again. */
+  const downloaded = new Map<string, readonly unknown[]>();
   let listedIds: readonly string[] = [];
 
   /** Records are immutable, and each upload needs their sizes several times. */
@@ -157,7 +162,7 @@ export function createReplication(deps: ReplicationDeps) {
     return saved.ok ? saved : err("storage");
   };
 
-  const pullSegment = async (id: string): Promise<SyncResult> => {
+  const readSegment = async (id: string): Promise<SyncResult> => {
     const cached = parseJsonAs(manifestSchema, userData.local.get(manifestPrefix + id));
     // Use the cached manifest only if the device still has all of the segment's records. A damaged
     // record would otherwise replace its intact copy at the next compaction.
@@ -170,10 +175,26 @@ export function createReplication(deps: ReplicationDeps) {
     if (isUnreadable(response.value)) return addGap(id, "the server cannot read it");
     const items = parseJsonAs(v.array(v.unknown()), cipher.decrypt(response.value));
     if (items === undefined) return addGap(id, "it cannot be decrypted");
-    const content = items.filter(isStorableRecord);
-    if (!(await userData.merge(content)).ok) return err("storage");
-    if (content.length < items.length) return addGap(id, "some of its records are invalid");
-    return ok(addSegment(id, manifestOf(content)));
+    return ok(void downloaded.set(id, items));
+  };
+
+  const mergeDownloaded = async (): Promise<SyncResult> => {
+    const read = [...downloaded].map(([id, items]) => {
+      const content = items.filter(isStorableRecord);
+      return { id, content, isComplete: content.length === items.length };
+    });
+    const incoming = read.flatMap(({ content }) => content);
+    const known = recordsOf(listOrderKeys(userData).filter((key) => uploaded.has(key)));
+    if (isSignedOutIn([...known, ...incoming], ownDeviceId(userData))) return err("signed-out");
+    for (const { id, content, isComplete } of read) {
+      if (!(await userData.merge(content)).ok) return err("storage");
+      downloaded.delete(id);
+      const added = isComplete
+        ? ok(addSegment(id, manifestOf(content)))
+        : await addGap(id, "some of its records are invalid");
+      if (!added.ok) return added;
+    }
+    return ok(undefined);
   };
 
   const pull = async (): Promise<SyncResult> => {
@@ -183,10 +204,13 @@ export function createReplication(deps: ReplicationDeps) {
     listedIds = listed.value;
     const existing = new Set(listedIds);
     for (const id of segments.keys()) if (!existing.has(id)) removeSegment(id);
-    for (const id of listedIds.filter((listedId) => !segments.has(listedId))) {
-      const pulled = await pullSegment(id);
-      if (!pulled.ok) return pulled;
+    for (const id of downloaded.keys()) if (!existing.has(id)) downloaded.delete(id);
+    for (const id of listedIds.filter((it) => !segments.has(it) && !downloaded.has(it))) {
+      const read = await readSegment(id);
+      if (!read.ok) return read;
     }
+    const merged = await mergeDownloaded();
+    if (!merged.ok) return merged;
     // A replaced gap is closed only now, when its replacement has been merged.
     for (const id of gaps) if (!existing.has(id)) gaps.delete(id);
     await cacheManifests();
@@ -286,11 +310,14 @@ export function createReplication(deps: ReplicationDeps) {
     hasGaps: () => gaps.size > 0,
     /** Returns whether the server had any segment when it last listed them. */
     hasCopy: () => listedIds.length > 0,
-    /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
+    /** Deletes the server's copy, except for what tells other devices that sync is off, or signs them out. */
     async deleteCopy(): Promise<SyncResult> {
+      const kept = [syncSettingKey, ...listOrderKeys(userData)];
       const isDeleted =
-        listedIds.length === 1 && uploaded.size === 1 && !pending.has(syncSettingKey);
-      return isDeleted ? ok(undefined) : upload([syncSettingKey], [...listedIds]);
+        listedIds.length === 1 &&
+        uploaded.size === kept.length &&
+        !kept.some((key) => pending.has(key));
+      return isDeleted ? ok(undefined) : upload(kept, [...listedIds]);
     },
     hasPending: () => pending.size > 0,
   };

@@ -340,6 +340,24 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
   };
 }
 
+/** Returns when a record was last set or deleted, or undefined if it has never existed. */
+export function changedAtMs(userData: UserData, target: Collection<unknown>, id: string) {
+  const record = userData.records.get(recordKey(target, id));
+  return record && timestampMsOf(record);
+}
+
+/** Replaces just this version of a record, so that a later removal on another device still wins. */
+export function amend<Value>(
+  userData: UserData,
+  transaction: Transaction,
+  target: Collection<Value>,
+  id: string,
+  value: NoInfer<Value>,
+): void {
+  const atMs = changedAtMs(userData, target, id);
+  if (atMs !== undefined) transaction.set(target, id, value, atMs + 1);
+}
+
 /** @throws TypeError unless the value can be read back after it has been stored as JSON */
 function assertStorable({ name, schema }: Collection<unknown>, value: unknown): void {
   const [issue] = v.safeParse(schema, JSON.parse(JSON.stringify(value) ?? "null")).issues ?? [];

@@ -98,6 +98,7 @@ export const titles = {
     me: () => "Me",
     notebook: () => "Notebook",
     signIn: () => "Sign in",
+    devices: () => "Devices",
     recovery: () => "Recovery",
     keep: () => "Keep this nara",
     readers: (website) => `Readers of ${website}`,

@@ -51,4 +51,9 @@ export const recoveryOffer = {
   setUp: "Set up recovery",
   saveBackup: "Save a backup",
   decline: "No thanks",
+  lostDevice: {
+    question: "Did you lose the device you used before?",
+    yes: "Yes, sign it out",
+    no: "No",
+  },
 };

@@ -150,6 +150,11 @@ export const errors = {
     `A neighbour is already called ${name}. Choose another name.`,
   "hidden-name": ({ name }: { name: string }) =>
     `Websites only show naras with generated names, so no one would see ${name}.`,
+  "unknown-device": "That device is no longer in your list.",
+  "change-pending":
+    "The connection was lost before the server confirmed this. Keep this page open, and it will be finished when the connection is back.",
+  "erase-replaced-failed": ({ name }: { name: string }) =>
+    `The server hasn't confirmed the deletion of ${name}. Try again in a moment, or remove it under “Replaced naras” to leave it on the server.`,
   "already-removed":
     "That nara has already been deleted. If you have a backup, restore it instead.",
   "remove-failed": "Couldn't remove that nara. Reload the page and try again.",

@@ -370,6 +370,8 @@ export const moderation = {
   },
   onlyForwarded:
     "This nara passed the postcard on, but may not have written it. The author is unknown.",
+  evidence: "Report something they wrote",
+  onlyProfile: "Only the profile",
   comment: "What's wrong? (optional)",
   send: "Send report",
   sending: "Sending…",

@@ -39,21 +39,24 @@ export const name = {
   },
   whatChanges:
     "A new name gives your nara a new body and a new personality, so nobody will recognise it.",
-  whatStays: "Your other devices, passkey and recovery link stay with your old nara.",
-  whatStaysWithoutSync: "Your other devices stay with your old nara.",
+  whatStays:
+    "Unless you delete it, your old nara stays on the server with its nickname, and friends can still write to it. Your other devices, passkey and recovery link stay with it.",
+  whatStaysWithoutSync:
+    "Unless you delete it, your old nara stays on this device. Your other devices stay with it.",
+  deleteEverywhere: "Delete everywhere",
+  comesAlong: "Your settings and a copy of your album come with you.",
   newName: "New name",
   newNameHint: "Use lowercase letters, numbers and hyphens, like noisy-bear-189.",
   preview: "Preview",
   startOverAs: (name: string) => `Start over as ${name}`,
-  undoHint:
-    "You can undo this in Settings, but its memories will be gone. Your settings and a copy of your album come with you.",
+  undoHint: "You can undo this in Settings, but its memories will be gone.",
   replacedNaras: "Replaced naras",
   aboutReplaced:
     "A nara you replace stays on this device until you remove it. You can bring it back with its friends and letters, but without its memories. If it's open on another device, it'll close there.",
   bringBack: (name: ShownName) => `Bring back ${name}`,
   remove: "Remove",
   removeWarning: (name: ShownName) =>
-    `This may be the only copy of ${name} and its friends, letters, note and album. Removing it can't be undone.`,
+    `This may be the only copy of ${name} and its friends, letters, note and album. Removing it can't be undone, and doesn't delete it from the server or other devices.`,
   friendCount: (count: number) => `${count} ${count === 1 ? "friend" : "friends"}`,
   replacedWhen: (ago: string) => `replaced ${ago}`,
 };

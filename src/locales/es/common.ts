@@ -100,6 +100,7 @@ export const titles: typeof english.titles = {
     me: () => "Yo",
     notebook: () => "Cuaderno",
     signIn: () => "Iniciar sesión",
+    devices: () => "Dispositivos",
     recovery: () => "Recuperación",
     keep: () => "Quédate con este nara",
     readers: (website) => `Lectores de ${website}`,

@@ -43,6 +43,11 @@ export const signedIn: typeof english.signedIn = {
 
 export const recoveryOffer: typeof english.recoveryOffer = {
   reason: "Asegúrate de poder recuperar a tu nara si pierdes este dispositivo.",
+  lostDevice: {
+    question: "¿Has perdido el dispositivo que usabas antes?",
+    yes: "Sí, cerrar su sesión",
+    no: "No",
+  },
   setUp: "Configurar la recuperación",
   saveBackup: "Guardar una copia",
   decline: "No, gracias",

@@ -128,6 +128,11 @@ export const errors: typeof english.errors = {
   "name-taken": ({ name }) => `Ya hay un vecino que se llama ${name}. Elige otro nombre.`,
   "hidden-name": ({ name }) =>
     `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,
+  "unknown-device": "Ese dispositivo ya no está en tu lista.",
+  "change-pending":
+    "La conexión se perdió antes de que el servidor lo confirmara. Deja esta página abierta: se completará cuando vuelva la conexión.",
+  "erase-replaced-failed": ({ name }) =>
+    `El servidor no ha confirmado la eliminación de ${name}. Inténtalo de nuevo en un momento, o quítalo en «Naras reemplazados» para dejarlo en el servidor.`,
   "already-removed": "Ese nara ya se ha borrado. Si tienes una copia de seguridad, restáurala.",
   "remove-failed": "No se pudo quitar a ese nara. Recarga la página y vuelve a intentarlo.",
   "sign-out-offline":

@@ -318,6 +318,8 @@ export const moderation: typeof english.moderation = {
     profile:
       "Quien administra este sitio verá el nombre y el apodo de este nara, y el nombre del tuyo. No se avisará a la otra persona.",
   },
+  evidence: "Denunciar algo que escribió",
+  onlyProfile: "Solo el perfil",
   onlyForwarded:
     "Este nara reenvió la postal, pero puede que no la escribiera. Se desconoce su autor.",
   comment: "¿Cuál es el problema? (opcional)",

@@ -36,21 +36,23 @@ export const name: typeof english.name = {
   whatChanges:
     "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter, así que nadie lo reconocerá.",
   whatStays:
-    "Tus otros dispositivos, tu llave de acceso y tu enlace de recuperación seguirán vinculados a tu nara anterior.",
-  whatStaysWithoutSync: "Tus otros dispositivos seguirán vinculados a tu nara anterior.",
+    "Si no lo eliminas, tu nara anterior seguirá en el servidor con su apodo, y sus amigos podrán seguir escribiéndole. Tus otros dispositivos, tu llave de acceso y tu enlace de recuperación seguirán vinculados a él.",
+  whatStaysWithoutSync:
+    "Si no lo eliminas, tu nara anterior seguirá en este dispositivo. Tus otros dispositivos seguirán vinculados a él.",
+  deleteEverywhere: "Eliminar en todas partes",
+  comesAlong: "Te llevas tus ajustes y una copia del álbum.",
   newName: "Nombre nuevo",
   newNameHint: "Usa minúsculas, números y guiones, como en oso-ruidoso-189.",
   preview: "Vista previa",
   startOverAs: (name) => `Empezar de cero como ${name}`,
-  undoHint:
-    "Puedes deshacerlo en Ajustes, pero sus recuerdos se perderán. Te llevas tus ajustes y una copia del álbum.",
+  undoHint: "Puedes deshacerlo en Ajustes, pero sus recuerdos se perderán.",
   replacedNaras: "Naras reemplazados",
   aboutReplaced:
     "Un nara reemplazado se queda en este dispositivo hasta que lo quites. Puedes recuperarlo con sus amigos y cartas, aunque sin sus recuerdos. Si está abierto en otro dispositivo, allí se cerrará.",
   bringBack: (name) => `Recuperar a ${name}`,
   remove: "Quitar",
   removeWarning: (name) =>
-    `Puede que esta sea la única copia de ${name} y de sus amigos, cartas, nota y álbum. Si la quitas, no podrás deshacerlo.`,
+    `Puede que esta sea la única copia de ${name} y de sus amigos, cartas, nota y álbum. Si la quitas, no podrás deshacerlo, y no se eliminará del servidor ni de otros dispositivos.`,
   friendCount: (count) => `${count} ${count === 1 ? "amigo" : "amigos"}`,
   replacedWhen: (ago) => `se reemplazó ${ago}`,
 };

@@ -76,6 +76,11 @@ export interface PlazaConnection {
    * Calls a listener each time the connection has opened and all subscriptions have completed.
    */
   onOpen(listener: () => void): Cancel;
+  /**
+   * Adds a condition for each opening, which is checked while the subscriptions are under way. Until it
+   * has resolved with true, the connection is not open, and publishes nothing.
+   */
+  beforeOpen(condition: () => Promise<boolean>): void;
   /** Calls `listener` whenever `state` changes. */
   onChange(listener: (state: PlazaView) => void): Cancel;
 }
@@ -104,6 +109,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
   /** Aborted when its connection ends, so that late timers and callbacks are ignored. */
   let lifetime: AbortController | undefined;
 
+  const conditions: (() => Promise<boolean>)[] = [];
   const openings = createListeners<void>(deps.log);
   const changes = createListeners<PlazaView>(deps.log);
 
@@ -136,8 +142,11 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
     const finishOpening = async (openLink: PlazaLink): Promise<void> => {
       // Subscribe in parallel, so that the hey_there does not have to wait for a dozen round trips
       // to the broker.
-      await Promise.all(deps.filters.map((filter) => subscribe(openLink, signal, filter)));
-      if (signal.aborted || stopped) return;
+      const results = await Promise.all([
+        ...deps.filters.map((filter) => subscribe(openLink, signal, filter)),
+        ...conditions.map((condition) => condition()),
+      ]);
+      if (signal.aborted || stopped || results.includes(false)) return;
       attempt = 0;
       lostAtMs = undefined;
       setState({ state: "open", address, sinceMs: wallMs() });
@@ -180,6 +189,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
       attempt = 0;
       connect();
     },
+    beforeOpen: (condition) => void conditions.push(condition),
     reconnectNow() {
       if (cancelRetry === undefined || stopped) return;
       cancelRetry();

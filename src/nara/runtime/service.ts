@@ -287,7 +287,7 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
   /** Verifies events from other naras, and adds them to the ledger. */
   readonly ingestion: Pick<Ingestion, "ingest" | "isSecondHand" | "arrivalOf" | "setValidator">;
   readonly ignoredEvents: Pick<NetworkState["ignoredEvents"], "get" | "all">;
-  readonly plaza: Pick<PlazaConnection, "state" | "isOpen" | "onOpen" | "onChange">;
+  readonly plaza: Pick<PlazaConnection, "state" | "isOpen" | "beforeOpen" | "onOpen" | "onChange">;
   /**
    * Counts and traces that a handler has dropped a received message, or else `eventCount` of its
    * events. `drops.count` only counts.

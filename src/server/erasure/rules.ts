@@ -55,6 +55,12 @@ const isName: ErasureRule["matchesKey"] = (key, naras) => naras.hasName(key);
  */
 const containsKey: ErasureRule["matchesKey"] = (key, naras) => key.split(" ").some(naras.hasKey);
 
+/** Mail from an erased nara still reaches its friends, because it was told "sent". Its requests do not. */
+const isUndeliverable: ErasureRule["matchesKey"] = (key, naras) => {
+  const [to = "", kind, requester = ""] = key.split(" ");
+  return naras.hasKey(to) || (kind === "request" && naras.hasKey(requester));
+};
+
 /** The rule for each table. A string instead of a rule explains why the table needs none. */
 const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   naras: {
@@ -91,7 +97,7 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   },
   mail: {
     own: { label: "undelivered mail to it (encrypted)", find: byKeyPrefix },
-    matchesKey: containsKey,
+    matchesKey: isUndeliverable,
   },
   pushSubscriptions: { own: { label: "push subscriptions", find: byKey }, matchesKey: containsKey },
   pats: { own: { label: "listed sites and counts of pats", find: byKey }, matchesKey: containsKey },

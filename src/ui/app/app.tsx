@@ -201,10 +201,11 @@ function clearOnSignOut({ client, pageStorage }: PageContext): void {
     if (host.status !== "signed-out") return;
     pageStorage.clearExcept(retainedValues);
     createSessionStorage().clearExcept([]);
-    // Pass `isErased` in `history.state`, which survives the reload without leaving anything in
+    // Pass the reason in `history.state`, which survives the reload without leaving anything in
     // storage.
-    const isErased = host.isErased && client.offers("erasure");
-    history.replaceState({ sheets: 0, isErased }, "", linkTo(addressOf("signIn")));
+    const reason =
+      host.reason === "erased" && !client.offers("erasure") ? "requested" : host.reason;
+    history.replaceState({ sheets: 0, reason }, "", linkTo(addressOf("signIn")));
     // Reloading discards the drafts and caches that are in memory.
     void unsubscribeBrowser().then(() => location.reload());
   });

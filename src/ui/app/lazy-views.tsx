@@ -5,6 +5,7 @@
 import type { Component } from "solid-js";
 import type { ViewName } from "../../shared/addresses.ts";
 import { AmongGuests, MeetGuests } from "../embed/village/among-guests.tsx";
+import { DevicesSheet } from "../features/devices/device-list.tsx";
 import { RecoverySheet } from "../features/devices/recovery-options.tsx";
 import { EmbedSheet } from "../features/embedding/embed-sheet.tsx";
 import { Accept, Invite } from "../features/friends/invitations.tsx";
@@ -45,6 +46,7 @@ export const views: Readonly<
   letters: aboutNara(Conversation, { hasHistory: true }),
   album: AlbumSheet,
   notebook: Notebook,
+  devices: DevicesSheet,
   recovery: RecoverySheet,
   signIn: SignInSheet,
   keep: SignInSheet,

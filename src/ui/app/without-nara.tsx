@@ -66,7 +66,9 @@ const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">
   const adoption = useTexts("adoption");
   const { views } = useTexts("titles");
   const replaced = fetchReplacedNaras(usePage().client);
-  const reason = () => (history.state?.isErased ? "erased" : props.reason);
+  const reason = () =>
+    (["erased", "by-other-device"] as const).find((it) => it === history.state?.reason) ??
+    props.reason;
   const explanation = () => {
     const current = reason();
     return current === "requested" ? undefined : texts.reasons[current];

@@ -46,6 +46,8 @@ export interface Drafts {
   listAll(kind: DraftField["kind"]): readonly string[];
   /** Discards the drafts of all tabs for a field. */
   discard(field: DraftField): void;
+  /** Discards all drafts of the nara with this public key. */
+  discardAllOf(owner: string): void;
   /** Returns whether the browser has refused to store a draft, which then ends with this page. */
   isVolatile(): boolean;
   /** Call it when another tab may have changed the storage. */
@@ -129,6 +131,9 @@ export function createDrafts({ storage, session, owner, nowMs }: DraftsDeps): Dr
       allNames().flatMap((name) => (name.startsWith(keyOf({ kind })) && read(name)) || []),
     discard(field) {
       for (const name of namesOf(field)) write(name, undefined);
+    },
+    discardAllOf(key) {
+      for (const name of allNames()) if (name.includes(`-draft:${key}:`)) write(name, undefined);
     },
     isVolatile() {
       track();

@@ -372,7 +372,11 @@ export const applyMessage = (replica: HostReplica, message: ToPage): ApplyResult
 
 /** Counts the passkeys that are known to work on this page's domain. */
 export const countPasskeysHere = ({ view }: NaraClient): number =>
-  view.recoveryKeys.passkeyDomains.filter((domain) => domain === location.hostname).length;
+  view.recoveryKeys.all.filter(({ domain }) => domain === location.hostname).length;
+
+/** Returns whether a recovery link has been shown. The user may not have saved it. */
+export const hasRecoveryLink = ({ view }: NaraClient): boolean =>
+  view.recoveryKeys.all.some(({ type }) => type === "link");
 
 /**
  * Returns the sync state to show. The nara's own state describes only its current connection, which

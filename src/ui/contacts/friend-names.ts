@@ -44,8 +44,9 @@ export function relationTo(friend: FriendView | undefined): Relation {
 export const findBlocked = (view: FriendsAndNeighbours, subject: string | undefined) =>
   findBySubject(view, view.friends.blocked, subject);
 
-/** Returns the label in the list of blocks: the nickname stored with the block, and the name. */
-export function blockedName(names: NaraNames, { name, card }: BlockedView): ShownName {
+/** Returns the label in the list of blocks: a resident's character, or the nickname stored with the block, and the name. */
+export function blockedName(names: NaraNames, { name, card, character }: BlockedView): ShownName {
+  if (character !== undefined) return names.bareName({ name, character });
   const shown = names.withoutNicknames().shownName(name);
   return card?.nickname ? qualified(names.bareName(card), shown) : shown;
 }

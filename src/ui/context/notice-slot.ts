@@ -21,6 +21,7 @@ const notices = [
   "napping",
   "typing",
   "sign-in",
+  "lost-device",
   "news",
   "dream",
   "connection",

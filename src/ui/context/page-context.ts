@@ -123,6 +123,8 @@ export type PageFlag =
   /** Home has offered installation, and does not offer it again. */
   | "install-offer-closed"
   | "notifications-offered"
+  /** The nara was recovered here, and Home has yet to ask whether a device was lost. */
+  | "recovered"
   /**
    * The user has closed the offer to restore a replaced nara. The suffix is the time of the
    * replacement.

@@ -181,6 +181,34 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     return isShared ? ok(undefined) : deleteUserData(deps, removed);
   };
 
+  /** Deletes a nara that is not running from this device. Its soul goes last, so the user can retry. */
+  const remove = async (identity: Identity) => {
+    const deleted = await deleteUnsharedData(identity);
+    return deleted.ok ? store.removeReplaced(namedSoulOf(identity)) : deleted;
+  };
+
+  const removeReplaced = async (id: string, erases: boolean) => {
+    const replaced = await findReplaced(id);
+    if (!replaced.ok) return replaced;
+    const { identity, settings } = replaced.value;
+    const erased = erases ? await runner.eraseReplaced(identity, settings) : ok(undefined);
+    const removed = erased.ok ? await remove(identity) : erased;
+    return removed.ok ? ok(deps.naraFactory.publicKeyOf(identity)) : removed;
+  };
+
+  const rename = async (name: string, erasesCurrent: boolean) => {
+    const [current, next] = [runner.identity(), resolveRename(name)];
+    if (!current.ok) return current;
+    if (!next.ok) return next;
+    const copied = await copyForRename(deps, current.value, next.value);
+    const changed = copied.ok ? await runner.changeIdentity(next.value, { erasesCurrent }) : copied;
+    const nara = runner.nara();
+    // A nara that the user has named is worth backing up. `addCookieKey` turns on the backup to
+    // the server. `storage.state()` reports any failure.
+    if (changed.ok && nara.ok) await nara.value.addCookieKey();
+    return changed.ok && erasesCurrent ? remove(current.value) : changed;
+  };
+
   const backupOf = async (identity: Identity) => {
     const nara = runner.nara();
     // A running nara has its data in memory, even if the database has failed.
@@ -203,18 +231,9 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       return next.ok ? ok(describeSoul(next.value)) : next;
     }),
     /** Replaces the nara with a new nara, which has the new name and therefore a new key. */
-    rename: queued([shortText], async (name: string) => {
-      const [current, next] = [runner.identity(), resolveRename(name)];
-      if (!current.ok) return current;
-      if (!next.ok) return next;
-      const copied = await copyForRename(deps, current.value, next.value);
-      const changed = copied.ok ? await runner.changeIdentity(next.value) : copied;
-      const nara = runner.nara();
-      // A nara that the user has named is worth backing up. `addCookieKey` turns on the backup to
-      // the server. `storage.state()` reports any failure.
-      if (changed.ok && nara.ok) await nara.value.addCookieKey();
-      return changed;
-    }),
+    rename: queued([shortText], (name: string) => rename(name, false)),
+    /** Like `rename`, but erases the old nara instead of archiving it. */
+    renameAndErase: queued([shortText], (name: string) => rename(name, true)),
     exportSoul: queued([], () => {
       const current = runner.identity();
       return current.ok ? ok(namedSoulOf(current.value)) : current;
@@ -248,7 +267,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     /** Signs in to a nara, and merges its user data, if given. The current nara is archived. */
     importSoul: queued([backupSchema], async (backup: Backup) => {
       const next = validateBackup(backup);
-      const changed = next.ok ? await runner.changeIdentity(next.value) : next;
+      const changed = next.ok ? await runner.changeIdentity(next.value, { isSignIn: true }) : next;
       if (!changed.ok || backup.userData === undefined) return changed;
       const nara = runner.nara();
       return nara.ok ? nara.value.importUserData(backup.userData) : nara;
@@ -276,13 +295,10 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       const { identity, settings } = replaced.value;
       return runner.changeIdentity(identity, { settings });
     }),
-    /** Deletes a replaced nara from this device. Its soul goes last, so the user can retry. */
-    removeReplaced: queued([shortText], async (id: string) => {
-      const replaced = await findReplaced(id);
-      if (!replaced.ok) return replaced;
-      const deleted = await deleteUnsharedData(replaced.value.identity);
-      return deleted.ok ? store.removeReplaced(replaced.value) : deleted;
-    }),
+    /** Deletes a replaced nara from this device. Returns the key under which pages store its drafts. */
+    removeReplaced: queued([shortText], (id: string) => removeReplaced(id, false)),
+    /** Like `removeReplaced`, but first erases the nara on its server. */
+    eraseReplaced: queued([shortText], (id: string) => removeReplaced(id, true)),
     /** Decrypts a soul with a link code or a recovery key, without storing it. */
     unwrapSoul: queued([shortText, shortText], async (key: string, wrappedSoul: string) => {
       const identity = unwrapSoul(wrappedSoul, key, random);

@@ -7,9 +7,12 @@ import { unwrapSoul } from "../../app/base/ciphers.ts";
 import { inviterIn } from "../../app/services/friends/invitation.ts";
 import type { NaraFactory } from "../hosted-nara/hosted-nara.ts";
 import {
+  becomeNewDevice,
   clearExceptReplaced,
   deleteCache,
   markNameEstablished,
+  resumeDevice,
+  unlistStoredDevice,
 } from "../storage/stored-user-data.ts";
 import { type CommandDeps, createHostCommands } from "./commands.ts";
 import { createDispatcher } from "./dispatcher.ts";
@@ -27,6 +30,9 @@ export const createHostRuntime = (naraFactory: NaraFactory): HostRuntime => ({
   inviterIn,
   markNameEstablished,
   clearExceptReplaced,
+  becomeNewDevice,
+  unlistStoredDevice,
+  resumeDevice,
   deleteCache,
   unwrapSoul,
 });

@@ -19,9 +19,10 @@ import { auraOf } from "../../nara/identity/aura.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import type { HostState, NaraCopy, NaraPreview } from "../messaging/messages.ts";
-import type { SettingChange } from "../storage/settings.ts";
+import type { SettingChange, Settings } from "../storage/settings.ts";
 import type { ChangeIdentityOptions, ChangeResult, RunnerContext } from "./runner-changes.ts";
 import * as changes from "./runner-changes.ts";
+import * as leaving from "./runner-leaving.ts";
 import { createRunnerMachine } from "./runner-machine.ts";
 import { claim, load, type NaraRunnerDeps, prepare, recover } from "./runner-startup.ts";
 import {
@@ -73,8 +74,10 @@ export interface NaraRunner {
   useHere(): Promise<ChangeResult>;
   /** Stops the nara, and deletes the cookie and all stored data. An erased nara spares those it replaced. */
   signOut(): Promise<ChangeResult>;
-  /** Erases the nara on its server, and then signs out. */
+  /** Erases the nara and those that it has replaced on their server, and then signs out. */
   erase(): Promise<ChangeResult>;
+  /** Erases a replaced nara on its server. Its data stays on this device. */
+  eraseReplaced(identity: Identity, settings: Settings): Promise<ChangeResult>;
   /**
    * Moves the nara to a website village, or back to its usual plaza if `village` is undefined. On
    * return, the nara's earlier ledger is restored, and the events from the village are discarded.
@@ -199,8 +202,9 @@ export function createNaraRunner(
     enqueue: machine.enqueue,
     changeIdentity: (next, options) => changes.changeIdentity(context, next, options),
     useHere: () => changes.useHere(context),
-    signOut: () => changes.signOut(context),
-    erase: whileRunning(changes.erase),
+    signOut: () => leaving.signOut(context),
+    erase: whileRunning(leaving.erase),
+    eraseReplaced: (identity, settings) => leaving.eraseReplaced(context, identity, settings),
     goToVillage: whileRunning(changes.goToVillage),
     restart: whileRunning(changes.restart),
     // Another tab may have answered the same question already.
@@ -243,7 +247,8 @@ async function launch(
   const nara = naraFactory.create(state.identity, settings, {
     earlierLife: life,
     onReplaced: () => void request(changes.yieldToOtherDevice),
-    onErased: () => void request(changes.handleErasure),
+    onErased: () => void request(leaving.handleErasure),
+    onSignedOut: () => void request(leaving.handleSignOut),
     replaceName: (ownedName) => request(changes.takeNextName, ownedName),
   });
   machine.startNara(nara);
@@ -269,7 +274,8 @@ async function handOver(
     earlierLife: state.continuation.life,
     mayOfferSync: state.mayOfferSync,
     onStatus: (status) => enqueue(() => machine.send({ type: "reported", handover: status })),
-    onErased: () => enqueue(() => changes.handleErasure(context, state)),
+    onErased: () => enqueue(() => leaving.handleErasure(context, state)),
+    onSignedOut: () => enqueue(() => leaving.handleSignOut(context, state)),
   });
   if (handover !== undefined) machine.startHandover(handover);
 }

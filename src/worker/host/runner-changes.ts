@@ -10,7 +10,6 @@ import { awaitsConnection } from "../../app/base/server-api.ts";
 import type { Failure } from "../../nara/base/failure.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { waitAtMost } from "../../nara/base/retry.ts";
 import {
   type Identity,
   identityOf,
@@ -36,12 +35,10 @@ import type { RunnerMachine } from "./runner-machine.ts";
 import { lockOf, type NaraRunnerDeps, readStartConditions } from "./runner-startup.ts";
 import {
   type Claim,
-  isIn,
   isTransient,
   type Launch,
   type NoNaraError,
   noNaraError,
-  type RunnerState,
   type StateOf,
   type StopMode,
 } from "./runner-states.ts";
@@ -60,6 +57,10 @@ export interface RunnerContext extends NaraRunnerDeps {
 export interface ChangeIdentityOptions {
   /** The settings with which the next nara starts, in place of the current ones. */
   readonly settings?: Settings;
+  /** True if the user has just presented the soul, which overrides any earlier sign-out of this device. */
+  readonly isSignIn?: boolean;
+  /** Erases the current nara, instead of archiving it. */
+  readonly erasesCurrent?: boolean;
 }
 
 type ChangeError =
@@ -69,17 +70,18 @@ type ChangeError =
   | Failure<"storage-unreadable" | "stored-meanwhile" | "sign-out-offline" | "sign-out-failed">
   | Failure<"erase-offline" | "erase-quota" | "erase-unconfirmed">
   | { readonly code: "erase-blocked"; readonly contact: string | undefined }
-  | { readonly code: "close-other-tab" | "name-taken" | "hidden-name"; readonly name: string };
+  | {
+      readonly code: "close-other-tab" | "name-taken" | "hidden-name" | "erase-replaced-failed";
+      readonly name: string;
+    };
 export type ChangeResult = Result<void, ChangeError>;
 
-type Running = StateOf<"running">;
-
-const unsubscribeTimeoutMs = 3000;
+export type Running = StateOf<"running">;
 
 export async function changeIdentity(
   context: RunnerContext,
   next: Identity,
-  { settings }: ChangeIdentityOptions = {},
+  { settings, isSignIn = false, erasesCurrent = false }: ChangeIdentityOptions = {},
 ): Promise<ChangeResult> {
   const { machine } = context;
   const old = machine.state();
@@ -95,8 +97,13 @@ export async function changeIdentity(
   const lock = await lockOf(context, next);
   if (!(await machine.tryLock(lock))) return err({ code: "close-other-tab", name: next.name });
   const replaced = isSame ? undefined : current;
+  if (erasesCurrent) {
+    const erased =
+      old.status === "running" ? await eraseOnServer(context, old) : err(noNaraError(old));
+    if (!erased.ok) return erased;
+  }
   // A guest is replaced once the app has adopted it. An embed could never remove an archived soul.
-  const isDiscarded = villageOf(context.workerName) !== undefined;
+  const isDiscarded = erasesCurrent || villageOf(context.workerName) !== undefined;
   const written = await replaceSoul(context, next, isDiscarded ? undefined : replaced, settings);
   if (!written.ok) return written;
   await suspend(context, isSame ? "silent" : "chau");
@@ -105,12 +112,24 @@ export async function changeIdentity(
   if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
     void context.cookie.remove();
   context.replacedName = replaced?.name ?? context.replacedName;
-  const { naraFactory, deleteCache, markNameEstablished } = await context.loadRuntime();
+  await prepareData(context, next, replaced, isSignIn);
+  return run(context, { identity: next, lock });
+}
+
+/** Updates the stored data of the two naras, neither of which is running. */
+async function prepareData(
+  context: RunnerContext,
+  next: Identity,
+  replaced: Identity | undefined,
+  isSignIn: boolean,
+): Promise<void> {
+  const { naraFactory, ...stored } = await context.loadRuntime();
+  const deps = { ...context, naraFactory };
   // A nara that takes its next name keeps its key, and still needs its cache.
   if (replaced !== undefined && naraFactory.publicKeyOf(replaced) !== naraFactory.publicKeyOf(next))
-    await deleteCache({ ...context, naraFactory }, replaced);
-  if (!next.isNewborn) await markNameEstablished({ ...context, naraFactory }, next);
-  return run(context, { identity: next, lock });
+    await stored.deleteCache(deps, replaced);
+  if (!next.isNewborn) await stored.markNameEstablished(deps, next);
+  if (isSignIn) await stored.becomeNewDevice(deps, next);
 }
 
 /**
@@ -203,20 +222,21 @@ export async function useHere(context: RunnerContext): Promise<ChangeResult> {
 }
 
 /**
- * Stops a nara that the server reports as erased. The operator may have erased it without the
- * user's consent, so local data is kept until the user removes it.
+ * Stops the nara and erases it on its server, if that stores anything. After an error, it runs again.
+ *
+ * @param eraseOthers runs first, once nothing is known to prevent the erasure
+ * @returns whether a server has erased it
  */
-export async function handleErasure(context: RunnerContext, old: Claim): Promise<void> {
-  await suspend(context);
-  await context.store.markErased(old.identity);
-  await context.machine.send({ type: "erased" });
-}
-
-export async function erase(context: RunnerContext, old: Running): Promise<ChangeResult> {
-  const { store } = context;
+export async function eraseOnServer(
+  context: RunnerContext,
+  old: Running,
+  eraseOthers?: () => Promise<ChangeResult>,
+): Promise<Result<boolean, ChangeError>> {
   if (old.villageVisit !== undefined || awaitsConnection(old.nara.serverState()))
     return err(eraseUnavailableError(old.nara));
-  if (old.nara.serverState() === "unsupported") return signOut(context);
+  if (old.nara.serverState() === "unsupported") return ok(false);
+  const others = await eraseOthers?.();
+  if (others?.ok === false) return others;
   await suspend(context, "by-caller");
   const erased = await old.nara.erase();
   if (!erased.ok) {
@@ -225,38 +245,8 @@ export async function erase(context: RunnerContext, old: Running): Promise<Chang
     await run(context, old);
     return err({ code: erased.error === "quota" ? "erase-quota" : "erase-unconfirmed" });
   }
-  await store.markErased(old.identity);
-  return signOut(context, { isErased: true });
-}
-
-export async function signOut(
-  context: RunnerContext,
-  options?: { readonly isErased: true },
-): Promise<ChangeResult> {
-  const { machine, cookie, clock } = context;
-  const old = machine.state();
-  if (!isIn(old, "running", "suspended", "on-other-device", "erased")) return err(noNaraError(old));
-  const isErased = options?.isErased ?? old.status === "erased";
-  // Only the server can delete the HttpOnly cookie. Abort if the request fails, because the
-  // cookie would sign in the next user of this browser.
-  const isCookieHarmless = (await cookie.remove()) || isErased;
-  if (!isCookieHarmless) return err({ code: "sign-out-offline" });
-  if (old.status === "running") {
-    // A failure is harmless: pages also cancel the browser's push subscription, so the server
-    // only retains a stale entry.
-    await waitAtMost(clock, unsubscribeTimeoutMs, old.nara.unsubscribePush());
-  }
-  await suspend(context);
-  if (await clearDevice(context, old)) return ok(await machine.send({ type: "cleared", isErased }));
-  await run(context, old);
-  return err({ code: "sign-out-failed" });
-}
-
-/** Removing a nara that was deleted elsewhere must not cost the user the naras that it replaced. */
-async function clearDevice(context: RunnerContext, old: RunnerState): Promise<boolean> {
-  if (old.status !== "erased") return context.storage.clear();
-  const { naraFactory, clearExceptReplaced } = await context.loadRuntime();
-  return clearExceptReplaced({ ...context, naraFactory }, old.identity);
+  await context.store.markErased(old.identity);
+  return ok(true);
 }
 
 /** Exports the state from which the nara can resume, without the events of a website village. */
@@ -279,11 +269,11 @@ export function startSettingsOf(
 }
 
 /** Stops the nara or its handover, and retains its lock. */
-const suspend = ({ machine }: RunnerContext, stopMode: StopMode = "chau"): Promise<void> =>
+export const suspend = ({ machine }: RunnerContext, stopMode: StopMode = "chau"): Promise<void> =>
   machine.send({ type: "suspend", stopMode });
 
 /** Starts a nara whose lock is held. A failure to start is reported through the state. */
-const run = (
+export const run = (
   { machine }: RunnerContext,
   { identity, lock }: Claim,
   launch?: Launch,

@@ -94,7 +94,7 @@ const reach: Record<RunnerState["status"], (setup: Setup) => unknown> = {
     values.stored.clear();
     cookie.restore = async () => err("unavailable");
     await start("no-nara");
-    cookie.restore = async () => ok(alice);
+    cookie.restore = async () => ok({ ...alice, cookieKey: "key" });
   },
   async "soul-unreadable"({ values, start }) {
     values.stored.set("soul", "garbage");
@@ -103,7 +103,7 @@ const reach: Record<RunnerState["status"], (setup: Setup) => unknown> = {
   },
   loading({ values, cookie, store, block, start }) {
     values.stored.clear();
-    cookie.restore = async () => ok(alice);
+    cookie.restore = async () => ok({ ...alice, cookieKey: "key" });
     block(store, "writeIfNone");
     return start("starting");
   },
@@ -240,7 +240,7 @@ test.for(["stored", "restored", "newborn"])(
       isRuntimeBlocked: true,
     });
     if (origin !== "stored") values.stored.clear();
-    if (origin === "restored") cookie.restore = async () => ok(alice);
+    if (origin === "restored") cookie.restore = async () => ok({ ...alice, cookieKey: "key" });
     await start("starting");
     const known = runner.identity();
     assert(known.ok);

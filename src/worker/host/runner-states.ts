@@ -14,7 +14,7 @@
  * | `preparing` | reads the settings and the tombstone | `prepared` → `launching`; `erased` → `erased`; `unreadable` → `soul-unreadable` |
  * | `launching` | starts the nara, and loads its user data | `launched` → `running` |
  * | `running` | forwards the view, and renews the cookie | `configured` → `running`; `suspend` → `suspended` |
- * | `suspended` | stops the nara, and completes a change | `run` → `preparing`; `displaced` → `on-other-device`; `erased` → `erased`; `cleared` → `signed-out` |
+ * | `suspended` | stops the nara, and completes a change | `run` → `preparing`; `displaced` → `on-other-device`; `erased` → `erased`; `cleared` → `signed-out`; `unreadable` → `soul-unreadable` |
  * | `on-other-device` | hands over unsent changes, and waits for the user | `reported` → `on-other-device`; `suspend` → `suspended`; `run` → `preparing` |
  * | `erased` | waits for the user | `run` → `preparing`; `cleared` → `signed-out` |
  * | `signed-out` | tells the pages | `no-soul` → `no-nara` |
@@ -26,10 +26,11 @@
 import type { HandoverStatus } from "../../app/device/handover.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostedNara, NaraFactory } from "../hosted-nara/hosted-nara.ts";
-import type { HostState, NaraCopy, ToHost } from "../messaging/messages.ts";
+import type { HostState, NaraCopy, SignOutReason, ToHost } from "../messaging/messages.ts";
+import type { RestoredIdentity } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
 import type { StoredSoulError } from "../storage/soul-store.ts";
-import type { clearExceptReplaced, StoredUserDataDeps } from "../storage/stored-user-data.ts";
+import type * as storedUserData from "../storage/stored-user-data.ts";
 
 export type StartingHello = Pick<
   Extract<ToHost, { type: "hello" }>,
@@ -71,12 +72,14 @@ export interface Launch {
 }
 
 /** What the runner needs from the host's second stage (host-runtime.ts). */
-export interface RunnerRuntime {
+export interface RunnerRuntime
+  extends Pick<
+    typeof storedUserData,
+    | ("markNameEstablished" | "deleteCache" | "clearExceptReplaced")
+    | ("becomeNewDevice" | "unlistStoredDevice" | "resumeDevice")
+  > {
   readonly naraFactory: NaraFactory;
   inviterIn(invitation: string | undefined): string | undefined;
-  markNameEstablished(deps: StoredUserDataDeps, identity: Identity): Promise<unknown>;
-  deleteCache(deps: StoredUserDataDeps, identity: Identity): Promise<unknown>;
-  readonly clearExceptReplaced: typeof clearExceptReplaced;
 }
 
 interface Prepared {
@@ -95,7 +98,7 @@ interface Displacement {
 
 interface Load {
   /** The identity from the recovery cookie, which is not stored yet. */
-  readonly restored?: Identity | undefined;
+  readonly restored?: RestoredIdentity | undefined;
   /** A page's copy of the nara from an earlier host. */
   readonly copy?: NaraCopy | undefined;
 }
@@ -127,7 +130,7 @@ export type RunnerState =
   | State<"suspended", Claim>
   | State<"on-other-device", Claim & Displacement>
   | State<"erased", Claim>
-  | State<"signed-out", { isErased: boolean }>;
+  | State<"signed-out", { reason: SignOutReason }>;
 
 export type StateOf<Status extends RunnerState["status"]> = Extract<
   RunnerState,
@@ -150,7 +153,7 @@ export type RunnerEvent =
   | Event<"displaced", Displacement>
   | Event<"reported", { handover: HandoverStatus }>
   | Event<"erased">
-  | Event<"cleared", { isErased: boolean }>
+  | Event<"cleared", { reason: SignOutReason }>
   | Event<"stop">;
 
 const withoutNara = ["no-nara", "soul-unreadable"] as const;
@@ -171,7 +174,7 @@ export function nextState(state: RunnerState, event: RunnerEvent): RunnerState {
       if (!isIn(state, "recovering", "no-nara", "signed-out")) return state;
       return { ...dataOf(event), status: "no-nara" };
     case "unreadable":
-      if (!isIn(state, "recovering", "no-nara", "loading", "preparing")) return state;
+      if (!isIn(state, "recovering", "no-nara", "loading", "preparing", "suspended")) return state;
       return { stored: "", ...dataOf(event), status: "soul-unreadable" };
     case "identified": {
       if (!isIn(state, "loading")) return state;

@@ -19,6 +19,10 @@ const createRuntime = async (factoryDeps: NaraFactoryDeps): Promise<HostRuntime>
   markNameEstablished: async () => ok(undefined),
   // A guest stores nothing about others.
   deleteCache: async () => ok(undefined),
+  // A guest has no list of devices.
+  becomeNewDevice: async () => {},
+  resumeDevice: async () => {},
+  unlistStoredDevice: async () => false,
   // A guest that is replaced is not archived.
   clearExceptReplaced: ({ storage }) => storage.clear(),
 });

@@ -12,6 +12,7 @@ import { createInMemoryStore } from "../../adapters/database.ts";
 import { connectToServer } from "../../adapters/server-connection.ts";
 import { followServerTime } from "../../adapters/server-time.ts";
 import { createAppNara } from "../../app/app-nara.ts";
+import { deviceKindOf } from "../../app/base/device-kind.ts";
 import type { Hpke } from "../../app/base/hpke.ts";
 import { noServer } from "../../app/base/server-api.ts";
 import { collectAlbumItems } from "../../app/device/album-collector.ts";
@@ -33,13 +34,14 @@ import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 import { keepUnreadableValues } from "../storage/unreadable-values.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
-import type { HostedNara, NaraFactory } from "./hosted-nara.ts";
+import type { HostedNara, NaraFactory, StartSettings } from "./hosted-nara.ts";
 import { websiteVillageService } from "./website-village.ts";
 
 const maxWaitForChauMs = 3000;
@@ -56,6 +58,16 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
   const { crypto, ...shared } = await preparePorts(deps);
   const machine = createBrowserMachine(globalThis);
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
+  /** Creates the tunnel of a nara that does not join the plaza. */
+  const connectAside = (identity: Identity, { plazaUrl, relayUrl }: StartSettings) =>
+    connectToServer({
+      identity,
+      keyPair: crypto.keyPair(identity.soul.seed),
+      plazaUrl: plazaUrl || configuredPlaza,
+      relayUrl,
+      manualConnect: true,
+      ...shared,
+    });
   return {
     publicKeyOf: ({ soul }) => encodeBase64(crypto.keyPair(soul.seed).publicKey),
     create(identity, settings, { onErased, replaceName, ...continuation }) {
@@ -83,6 +95,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         ...settings,
         ...continuation,
         device: values,
+        deviceKind: deviceKindOf(navigator.userAgent),
         // A failed read is reported as the state of the storage.
         unreadable: keepUnreadableValues(values).catch(() => []),
         hpke: lazyHpke,
@@ -163,15 +176,20 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         stopWithoutChau: () => endWith(nara.stopWithoutChau()),
       };
     },
-    createHandover(identity, { plazaUrl, relayUrl }, { onErased, ...options }) {
-      const { mesh, server = noServer } = connectToServer({
-        identity,
-        keyPair: crypto.keyPair(identity.soul.seed),
-        plazaUrl: plazaUrl || configuredPlaza,
-        relayUrl,
-        manualConnect: true,
-        ...shared,
-      });
+    async erase(identity, settings) {
+      const { mesh, server = noServer } = connectAside(identity, settings);
+      // The server stores nothing for a nara whose only name belongs to another key.
+      const isGone = (): boolean =>
+        mesh.isErased() || (mesh.nameRefusal() === "taken" && mesh.ownedName() === undefined);
+      mesh.onChange(() => isGone() && mesh.stop());
+      mesh.reconnectNow();
+      const response = await server.request("nara.erase", {});
+      const result = isGone() ? ok(undefined) : response;
+      mesh.stop();
+      return result;
+    },
+    createHandover(identity, settings, { onErased, ...options }) {
+      const { mesh, server = noServer } = connectAside(identity, settings);
       mesh.onChange(() => {
         if (mesh.isErased()) onErased();
         if (mesh.needsUpdate()) requestUpdateCheck();

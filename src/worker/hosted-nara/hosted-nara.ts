@@ -80,7 +80,7 @@ export interface NaraFactory {
   create(
     identity: Identity,
     settings: StartSettings,
-    continuation: Pick<AppNaraDeps, "earlierLife" | "onReplaced"> & {
+    continuation: Pick<AppNaraDeps, "earlierLife" | "onReplaced" | "onSignedOut"> & {
       /** Called when the server reports that this nara has been erased. */
       onErased?(): void;
       /** Called when the name is taken, and may be replaced without asking the user. */
@@ -93,6 +93,8 @@ export interface NaraFactory {
     settings: StartSettings,
     options: HandoverOptions & { onErased(): void },
   ): Handover;
+  /** Like `HostedNara.erase`, for a nara that is not running. Absent for a website's guests. */
+  erase?(identity: Identity, settings: StartSettings): Promise<Result<unknown, ApiError>>;
 }
 
 /** The stored settings, resolved for this device and for the page's server. */

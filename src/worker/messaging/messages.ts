@@ -188,13 +188,15 @@ export type HostState =
    */
   | { readonly status: "no-nara"; readonly reason: "requested" | RestoreError }
   /**
-   * The user has signed out, and pages must clear their own storage. `no-nara` follows immediately.
-   * `isErased` is true only if the server has confirmed the erasure of the nara.
+   * The device has been cleared, and pages must clear their own storage. `no-nara` follows immediately.
    */
-  | { readonly status: "signed-out"; readonly isErased: boolean }
+  | { readonly status: "signed-out"; readonly reason: SignOutReason }
   /** The soul or its settings are unreadable. Nothing is overwritten until the user decides. */
   | { readonly status: "soul-unreadable"; readonly stored: string; readonly error: StoredSoulError }
   /** Another host in this browser profile is running the nara. */
   | { readonly status: "elsewhere"; readonly name: string }
   /** Another device has opened the same soul more recently, and is running the nara. */
   | ({ readonly status: "on-other-device"; readonly name: string } & HandoverStatus);
+
+/** `erased` only if the server has confirmed the erasure of the nara. */
+export type SignOutReason = "requested" | "erased" | "by-other-device";

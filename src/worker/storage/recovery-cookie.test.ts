@@ -133,7 +133,7 @@ test("erasing deletes the cookie and all data of the device", async () => {
   expect(await runCommand(host, page, "erase", [])).toEqual(okResult);
   expect(host.naras.first().calls).toEqual(["start", "erase"]);
   expect(page.received).toContainEqual(
-    expect.objectContaining({ state: { status: "signed-out", isErased: true } }),
+    expect.objectContaining({ state: { status: "signed-out", reason: "erased" } }),
   );
   expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
   expect(stateOf(page)?.status).toBe("no-nara");
@@ -170,7 +170,7 @@ test("without a server, erasing clears the device, and claims no more than that"
   host.naras.first().server.state = "unsupported";
   expect(await runCommand(host, page, "erase", [])).toEqual(okResult);
   expect(page.received).toContainEqual(
-    expect.objectContaining({ state: { status: "signed-out", isErased: false } }),
+    expect.objectContaining({ state: { status: "signed-out", reason: "requested" } }),
   );
   expect(host.values.stored.size).toBe(0);
 });

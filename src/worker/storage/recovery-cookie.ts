@@ -25,9 +25,13 @@ import { createWorkQueue } from "../base/work-queue.ts";
  */
 export type RestoreError = "unavailable" | "not-found" | "erased";
 
+export interface RestoredIdentity extends Identity {
+  readonly cookieKey: string;
+}
+
 export interface RecoveryCookie {
   /** Returns the identity that the cookie refers to, or undefined if there is no cookie. */
-  restore(): Promise<Result<Identity | undefined, RestoreError>>;
+  restore(): Promise<Result<RestoredIdentity | undefined, RestoreError>>;
   /**
    * Keeps the cookie up to date. Sets or renews the cookie while the nara syncs its user data with
    * the server, and deletes the cookie when sync is turned off.
@@ -130,7 +134,7 @@ export function createRecoveryCookie({
       // The response is not from our server, but for example from a captive portal.
       if (found === undefined) return err("unavailable");
       const identity = await unwrapSoul(found.wrappedSoul, found.key, random);
-      return identity === undefined ? err("not-found") : ok(identity);
+      return identity === undefined ? err("not-found") : ok({ ...identity, cookieKey: found.key });
     },
     async remove() {
       const stop = stopFollowing;

@@ -105,7 +105,7 @@ async function expectAnasData({ host, page, view }: Awaited<ReturnType<typeof op
     preferences: ana,
     friends: { all: [{ nickname: "Ben", game: { state: "my turn" }, score: { won: 1, lost: 1 } }] },
     plant: { steps: 2 },
-    recoveryKeys: { hasLink: true },
+    recoveryKeys: { all: [{ type: "link" }] },
   });
   const history = await runCommand(host, page, "historyWith", [view().friends!.all[0]!.key]);
   expect(history).toMatchObject({

@@ -8,13 +8,16 @@ import { meetings, openedPresents } from "../../app/services/dreams/presents.ts"
 import { markEstablished } from "../../app/services/established-name.ts";
 import { listFriends } from "../../app/services/friends/contacts.ts";
 import { albumItems, residentPostcards } from "../../app/services/user-data/album.ts";
+import { adoptCookie, unlistDevice } from "../../app/services/user-data/device-list.ts";
 import { preferences } from "../../app/services/user-data/preferences.ts";
+import { deviceKeyName } from "../../app/user-data/devices.ts";
 import { splitKey, syncSetting } from "../../app/user-data/records.ts";
 import { createUserData, devicePrefixOf, type UserData } from "../../app/user-data/user-data.ts";
 import type { Failure, StorageError } from "../../nara/base/failure.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, identityOf } from "../../nara/identity/identity.ts";
+import type { RestoredIdentity } from "./recovery-cookie.ts";
 import { keysOfReplaced, namedSoulOf, type SoulStore } from "./soul-store.ts";
 import type { HostStorage } from "./storage.ts";
 
@@ -74,6 +77,35 @@ export async function summariseUserData(
 /** Records that the user has brought this nara, so that its name is not replaced without asking. */
 export const markNameEstablished = async (deps: StoredUserDataDeps, identity: Identity) =>
   markEstablished(openUserData(deps, identity), identity.name);
+
+/** Takes this device off the nara's list. Resolves with whether there is a change to upload. */
+export async function unlistStoredDevice(
+  deps: StoredUserDataDeps,
+  identity: Identity,
+): Promise<boolean> {
+  const userData = openUserData(deps, identity);
+  const saved = await userData.update((transaction) => unlistDevice(userData, transaction));
+  return (
+    saved.ok && userData.local.has(deviceKeyName) && userData.get(syncSetting, "enabled") === true
+  );
+}
+
+/** Makes this device a new one, which no earlier sign-out concerns. */
+export function becomeNewDevice(deps: StoredUserDataDeps, identity: Identity): Promise<unknown> {
+  const userData = openUserData(deps, identity);
+  return userData.update((transaction) => {
+    unlistDevice(userData, transaction);
+    if (userData.local.has(deviceKeyName)) transaction.setLocal(deviceKeyName, undefined);
+  });
+}
+
+export const resumeDevice = (
+  deps: StoredUserDataDeps,
+  identity: RestoredIdentity,
+): Promise<unknown> =>
+  openUserData(deps, identity).update((transaction) =>
+    adoptCookie(transaction, identity, identity.cookieKey),
+  );
 
 export const exportUserData = async (
   deps: StoredUserDataDeps,

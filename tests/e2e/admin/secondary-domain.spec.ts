@@ -1,7 +1,8 @@
 /** A server with two public domains (docs/explanation/user-data.md, "Several domains"). */
-import { ensureChromium } from "../support/chromium.ts";
+
 import { expect, type Page } from "@playwright/test";
 import { freePort } from "../../support/free-ports.ts";
+import { ensureChromium } from "../support/chromium.ts";
 import {
   addAuthenticator,
   continueAs,
@@ -44,7 +45,7 @@ test("a user takes their nara to the main domain, where their passkey does not c
     await addAuthenticator(page);
     await openView(page, "/recovery-options");
     await button(page, "Create a passkey").click();
-    await expect(page.getByText("You've created a passkey for secondary.test.")).toBeVisible();
+    await expect(page.getByText("Passkey for secondary.test Created")).toBeVisible();
     await button(page, "Show recovery link").click();
     expect(await shownCode(page)).toContain(`${main}/sign-in#`);
     await openSetting(page, "Sign out");

@@ -53,6 +53,7 @@ test("axe finds no violation in the settings and in the sheets of the user's own
   const views: readonly ViewName[] = [
     "album",
     "notebook",
+    "devices",
     "about",
     "signIn",
     "recovery",

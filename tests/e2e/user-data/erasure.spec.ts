@@ -108,9 +108,9 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await expect(friend.getByText("Replaced naras")).toBeHidden();
   });
 
-  await test.step("adding a device warns that it cannot be revoked", async () => {
+  await test.step("adding a device warns that a copy cannot be taken back", async () => {
     await openSetting(friend, "Add a device");
-    await friend.getByText("can't revoke its access").scrollIntoViewIfNeeded();
+    await friend.getByText("whoever has copied your nara").scrollIntoViewIfNeeded();
     await inspect(friend, "add-device");
   });
 

@@ -2,9 +2,10 @@
  * When browser storage is denied, full, corrupt or cleared, the nara keeps running and the page
  * reports the problem.
  */
-import { ensureChromium } from "../support/chromium.ts";
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import { ensureChromium } from "../support/chromium.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
 import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { storeValue } from "../support/souls.ts";
@@ -48,7 +49,10 @@ test("with all cookies blocked, a nara runs in memory and offers a backup", asyn
   mkdirSync(`${profile}/Default`, { recursive: true });
   const blocked = { profile: { default_content_setting_values: { cookies: 2 } } };
   writeFileSync(`${profile}/Default/Preferences`, JSON.stringify(blocked));
-  await using context = await playwright.chromium.launchPersistentContext(profile, { ...launchOptions, executablePath: ensureChromium() });
+  await using context = await playwright.chromium.launchPersistentContext(profile, {
+    ...launchOptions,
+    executablePath: ensureChromium(),
+  });
   const page = await context.newPage();
   const errors: Error[] = [];
   page.on("pageerror", (error) => errors.push(error));
@@ -91,8 +95,10 @@ test("a page whose site data is cleared reports it, and can store its nara again
   await notice(page).getByRole("button", { name: "Put it back" }).click();
   await expect(notice(page)).toHaveCount(0);
   await nameAtNextVisit(page);
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Ada");
   await openView(page, "/settings");
-  await expect(page.getByLabel("Your nara's nickname")).toHaveValue("Ada");
+  await expect(page.getByLabel("Your nara's nickname")).toHaveValue("Eve");
+  await expect(page.getByText("Unsaved changes")).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save a backup" }).click();
   expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);

@@ -180,6 +180,45 @@ test("a tease proves its author's text, and nothing that the reporter has change
   );
 });
 
+test("what a nara wrote before a block can be reported after it, also after a restart", async () => {
+  const { ana, eve, open, close, done, during, reports, latestId, clock, residents } =
+    await start();
+  const tease = (reason: string) => {
+    const event = newSyncEvent("social", clock.nowNs(), userTeasePayload("eve", "ana", reason));
+    const signed = signSyncEvent(event, "eve", keyPairOf("eve"));
+    return during(ana.runtime.ingestion.ingest([signed], { path: "direct" }));
+  };
+  const { key } = named(eve);
+  await tease("Before");
+  await done(eve.sendPostcard("A nasty card"), 20);
+  expect(await done(ana.listEvidence(key))).toEqual([]);
+  await done(ana.block(key, "eve", true));
+  await done(ana.block(named(residents[0]!).key, "resident-0", true));
+  await tease("After");
+  await close(ana);
+
+  const returned = await open("ana");
+  expect(returned.view().friends.blocked.map(({ character }) => character)).toEqual([
+    undefined,
+    "pim",
+  ]);
+  const evidence = await done(returned.listEvidence(key));
+  expect(evidence.map(({ text }) => text)).toEqual([
+    "A nasty card",
+    "Before",
+    "You smell",
+    "A private matter",
+  ]);
+  for (const { type, id, text } of evidence) {
+    await done(
+      returned.report(named(eve), { type: type === "letter" ? type : "evidence", id }, ""),
+    );
+    expect(await reports(latestId())).toMatch(new RegExp(` proven: .*> ${text}$`, "s"));
+  }
+  await done(returned.block(key, "eve", false));
+  expect(await done(returned.exportUserData())).not.toContain("nasty");
+});
+
 test("a reported profile shows its nickname, and no text can control the operator's terminal", async () => {
   const { ana, eve, done, clock, reports, latestId } = await start();
   await done(eve.setPreferences({ nickname: "Buy my socks" }));

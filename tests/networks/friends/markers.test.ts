@@ -138,6 +138,8 @@ const skippedCommands = new Set([
   ...["acceptInvitation", "dismissInvitation", "removeFriend", "block", "report"],
   ...["exportUserData", "importUserData", "importPageCache", "syncNow", "setSyncEnabled"],
   ...["addCookieKey", "addLinkKey", "addPasskey", "closeRecoveryOffer"],
+  // Evidence belongs to the list of blocks, which is the one place for a blocked nara.
+  ...["removeRecoveryKey", "signOutDevice", "listEvidence"],
   ...["subscribePush", "renewPush", "unsubscribePush", "setFocused", "setPreferences"],
   ...["addSite", "removeSite"],
   ...["markRead", "markPatsRead", "markGesturesRead", "answerPostcard", "dismissDream"],

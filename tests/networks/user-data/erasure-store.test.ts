@@ -32,7 +32,7 @@ const recoveryOf = (name: string) => ({ id: sha256Hex(`key of ${name}`), wrapped
 /** The tables in which bob's entries mention alice. */
 const mentions = ["mail", "mailboxes"];
 
-/** Creates a store with two friends, alice and bob, who have written to each other. */
+/** Creates a store with two friends, alice and bob, each with a request from the other. */
 async function setUp() {
   const clock = createVirtualClock();
   const raw = createMemoryStore(clock);
@@ -101,7 +101,7 @@ async function setUp() {
     await storeAppearance(raw, clock, name, publicKey);
     await raw.table(tables.segments).put(`${publicKey} 1 4`, utf8("AAAA"));
     await raw.table(tables.mailboxes).put(publicKey, encodeJson({ senders: [friend.publicKey] }));
-    await raw.table(tables.mail).put(`${publicKey} ${friend.publicKey} 1`, utf8("{}"));
+    await raw.table(tables.mail).put(`${publicKey} request ${friend.publicKey} 1`, utf8("{}"));
   };
   await addUser("alice", bob);
   await addUser("bob", alice);
@@ -372,7 +372,7 @@ test("a reload finds missed tombstones and drops expired ones, but forgets nothi
 test("erasing a name that is also a word in stored data affects no other nara, but clears the trend named after it", async () => {
   const { startServer, raw, clock } = await setUp();
   const [mail, appearances] = [raw.table(tables.mail), raw.table(tables.naras)];
-  await mail.put(`${bob.publicKey} request ${alice.publicKey} 1`, utf8("{}"));
+  await mail.put(`${bob.publicKey} request ${alice.publicKey} 2`, utf8("{}"));
   await storeAppearance(raw, clock, "bob", bob.publicKey, trendNameOf("request"));
   await (await startServer()).erase(naraOf("request"));
   await clock.pass({ minutes: 16 });

@@ -4,6 +4,7 @@
  */
 
 import { expect, test } from "vitest";
+import { fingerprintOf } from "../../../src/app/base/removals.ts";
 import { err, ok } from "../../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../../src/nara/codec/utf8.ts";
@@ -100,9 +101,15 @@ test("after erasure of an active nara, neither the store nor the residents retai
 
   await post.during(erased.stop());
   await post.done(post.connectionOf(erased).request("nara.erase", {}));
+  await clock.pass({ minutes: 16 });
   const returned = await post.open("bob");
-  await post.done(returned.writeLetter(alice.publicKey, "Are you there?"));
-  expect(returned.view().friends.all[0]?.lastSentState).toBe("erased");
+  expect(returned.view().friends).toMatchObject({
+    unreadLetters: 1,
+    all: [{ lastLetter: { text: "Goodbye" } }],
+  });
+  expect(await post.during(returned.writeLetter(alice.publicKey, "Are you there?"))).toEqual(
+    err({ code: "erased-recipient", name: alice.name }),
+  );
   // Two neighbours are not residents of this server, so they still hold the erased nara's events
   // and keep gossiping them.
   for (const resident of residents) {
@@ -126,6 +133,31 @@ test("after erasure of an active nara, neither the store nor the residents retai
     expect(neighbour("bob")?.life.online).toBe("ONLINE");
   }
   expect(Object.values(await contentsOf(raw)).join()).toContain("voter_ids");
+});
+
+test("a letter is delivered even if its author is deleted before the inviter has seen the acceptance", async () => {
+  const network = createAppNetwork({ meshLatencyMs: 20 });
+  const { clock } = network;
+  const [raw, bus] = [createMemoryStore(clock), createMemoryBus()];
+  const erasures = await openErasures({ store: raw, bus, leases: singleServerLeases, clock, log });
+  const deleted = [alice.name, alice.publicKey].map(fingerprintOf);
+  const removals = {
+    find: () => ({ blocked: [], deleted: erasures.hasKey(alice.publicKey) ? deleted : [] }),
+    onChange: () => () => {},
+  };
+  const post = await startPostNetwork({ store: erasures.store, bus, erasures, removals }, network);
+  const bob = await post.open("bob");
+  const { code } = await post.done(bob.invite());
+  await post.close(bob);
+  const erased = await post.open(alice.name);
+  await post.done(erased.acceptInvitation(code));
+  await post.done(erased.writeLetter(keyOf("bob"), "Goodbye"));
+  await post.during(erased.stop());
+  await post.done(post.connectionOf(erased).request("nara.erase", {}));
+  await clock.sleep({ days: 29 });
+  expect((await post.open("bob")).view().friends.all).toMatchObject([
+    { standing: "deleted", lastLetter: { text: "Goodbye" } },
+  ]);
 });
 
 test("a newspaper that is replayed under another name does not tie its key to that name", async () => {

@@ -16,7 +16,10 @@ test("every device learns the domain of a passkey", async () => {
   await done(phone.addPasskey("b2".repeat(32), "nara.example"));
   await close(phone);
   const laptop = await open("ana", { deviceStore: createMemoryDevice() });
-  expect(laptop.view().recoveryKeys.passkeyDomains).toEqual(["nara.example"]);
+  expect(laptop.view().recoveryKeys.all).toMatchObject([
+    { type: "link" },
+    { type: "passkey", domain: "nara.example" },
+  ]);
 });
 
 test("a recovery link carries the current nickname, unless that is too long for the server", async () => {

@@ -95,9 +95,9 @@ test("an erased nara leaves no trace, cannot return, and nobody can claim its na
   // A friend's device may still list the erased key as an allowed sender.
   await unwrap(allowSenders(bob.server, "carol", name));
   expect(await send(bob.server, mailTo(name))).toEqual(["erased"]);
-  // The mail that alice has sent is hidden until the sweep removes it.
+  // Alice's letter is still delivered. Her friend request is hidden until the sweep removes it.
   expect(await tracesIn(folder)).toEqual(["mail"]);
-  expect(await takeMail(bob.server)).toEqual([]);
+  expect(await takeMail(bob.server)).toHaveLength(1);
   await admin("sweep", "--data-dir", folder);
   expect(tracesInFiles(folder)).toEqual([]);
   expect(await unwrap(bob.server.request("sync.list", {}))).toHaveLength(1);
@@ -124,7 +124,8 @@ test("the operator inspects and erases naras, while the server runs and while it
   const folder = newFolder();
   const relay = await start(folder, "--residents", "1");
   const data = ["--data-dir", folder];
-  const { client } = await useApi(relay);
+  const { client, bob } = await useApi(relay);
+  await takeMail(bob.server);
   const shown = await admin("inspect", name, ...data);
   expect(shown).toContain(`key      ${alice.publicKey}\nvillage  1`);
   expect(shown).toMatch(/^mail +1 /m);

@@ -4,8 +4,7 @@
  */
 
 import type { ApiOf } from "../../../nara/runtime/service.ts";
-import { type Collection, recordKey, timestampMsOf } from "../../user-data/records.ts";
-import type { Transaction } from "../../user-data/user-data.ts";
+import { amend } from "../../user-data/user-data.ts";
 import type { NaraCache } from "../nara-cache.ts";
 import type { removalsService } from "../removals.ts";
 import {
@@ -37,17 +36,6 @@ export function followDeletedFriends(
     ...userData.entries(blockedNaras).map(([key, name]) => ({ key, name })),
   ];
 
-  /** Replaces just this version of a record, so that a later removal on another device still wins. */
-  const amend = <Value>(
-    transaction: Transaction,
-    target: Collection<Value>,
-    key: string,
-    value: Value,
-  ) => {
-    const record = userData.records.get(recordKey(target, key));
-    if (record !== undefined) transaction.set(target, key, value, timestampMsOf(record) + 1);
-  };
-
   /** Marks a deleted nara, and removes its nickname from every stored card. It is idempotent. */
   const applyDeletion = (key: string): void => {
     const isMarked = (): boolean => userData.get(deletedFriends, key) !== undefined;
@@ -56,10 +44,13 @@ export function followDeletedFriends(
       const friend = userData.get(friendships, key);
       if (friend && !isMarked()) transaction.set(deletedFriends, key, true);
       if (friend?.card.nickname)
-        amend(transaction, friendships, key, { ...friend, card: { ...friend.card, nickname: "" } });
+        amend(userData, transaction, friendships, key, {
+          ...friend,
+          card: { ...friend.card, nickname: "" },
+        });
       for (const cards of [profiles, blockedCards]) {
         const card = userData.get(cards, key);
-        if (card?.nickname) amend(transaction, cards, key, { ...card, nickname: "" });
+        if (card?.nickname) amend(userData, transaction, cards, key, { ...card, nickname: "" });
       }
     });
   };

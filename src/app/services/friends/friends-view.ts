@@ -1,5 +1,6 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
+import type { CharacterId } from "../../base/characters.ts";
 import { maxFriends } from "../../base/mail-limits.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { NaraGate } from "../gate.ts";
@@ -136,6 +137,8 @@ export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
    * neither has a stranger while `FriendsView.hidesStrangers` is true.
    */
   readonly card?: NaraCard | undefined;
+  /** The story character, if the nara is a resident of this server. */
+  readonly character?: CharacterId | undefined;
   /** True if only the operator has blocked the nara, so that the user cannot unblock it. */
   readonly isByOperator?: boolean;
 }
@@ -178,6 +181,7 @@ interface FriendsViewDeps {
   readonly mailbox: Mailbox;
   readonly gate: NaraGate;
   profileOf(card: NaraCard): FriendProfile;
+  characterOf(name: string, key: string): CharacterId | undefined;
   myCard(): NaraCard;
 }
 
@@ -325,9 +329,12 @@ export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): Friend
       .filter(({ expiresAtMs }) => expiresAtMs > nowMs && !hidesStrangers)
       .map(invitationView),
     blocked: [
-      ...userData
-        .entries(blockedNaras)
-        .map(([key, name]) => ({ key, name, card: userData.get(blockedCards, key) })),
+      ...userData.entries(blockedNaras).map(([key, name]) => ({
+        key,
+        name,
+        card: userData.get(blockedCards, key),
+        character: deps.characterOf(name, key),
+      })),
       ...[...blocked].flatMap(({ card: { key, name } }) =>
         isBlocked(userData, key) ? [] : { key, name, isByOperator: true },
       ),

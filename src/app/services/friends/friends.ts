@@ -98,7 +98,20 @@ export const friendsService = builtInService({
     });
     const profileOf = (card: NaraCard): FriendProfile =>
       currentCard(card, conversations, cache.records.get(card.name), remoteFriends.of(card));
-    const view = () => friendsView(nara, { conversations, mailbox, gate, profileOf, myCard });
+    /** Returns the card of a nara as the user knows it: as a friend, a neighbour or a sleeper. */
+    const findCard = (key: string, name: string): NaraCard | undefined => {
+      const friend = findFriend(userData, key);
+      const known = [presence.neighbour(name)?.status, cache.records.get(name)];
+      const found = friend ? profileOf(friend.card) : known.find((it) => it?.publicKey === key);
+      const card = v.safeParse(cardSchema, { name, ...found, key });
+      return card.success ? card.output : undefined;
+    };
+    const characterOf = (name: string, key: string) => {
+      const record = cache.records.get(name);
+      return record?.publicKey === key ? record.character : undefined;
+    };
+    const view = () =>
+      friendsView(nara, { conversations, mailbox, gate, profileOf, characterOf, myCard });
     userData.onChange(nara.viewChanged);
     const refreshActivities = feed.addSource(() => listMailActivities(view(), me.name));
     userData.onChange(refreshActivities);
@@ -173,7 +186,7 @@ export const friendsService = builtInService({
       views: { friends: view },
       commands: {
         ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard, gate }),
-        ...conversationCommands(nara, conversations, gate),
+        ...conversationCommands(nara, conversations, gate, findCard),
       },
     };
   },
@@ -183,6 +196,7 @@ function conversationCommands(
   nara: FriendsContext,
   conversations: Conversations,
   { standingOf, validateRecipient }: NaraGate,
+  findCard: (key: string, name: string) => NaraCard | undefined,
 ) {
   const { userData } = nara;
 
@@ -252,15 +266,6 @@ function conversationCommands(
     return ok(undefined);
   };
 
-  const findCard = (key: string): NaraCard | undefined => {
-    const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
-    const card = neighbour && { ...neighbour.status, key, name: neighbour.name };
-    return (
-      findFriend(userData, key)?.card ??
-      (v.is(cardSchema, card) ? v.parse(cardSchema, card) : undefined)
-    );
-  };
-
   const block = (key: string, name: string, shouldBlock: boolean) =>
     userData.transact((transaction) => {
       if (!shouldBlock) {
@@ -270,7 +275,7 @@ function conversationCommands(
       if (userData.entries(blockedNaras).length >= maxBlocked)
         return err({ code: "too-many-blocked", max: maxBlocked });
       deleteRequestFrom(userData, transaction, key);
-      const card = findCard(key);
+      const card = findCard(key, name);
       if (card !== undefined) transaction.set(blockedCards, key, card);
       return ok(transaction.set(blockedNaras, key, name));
     });

@@ -7,6 +7,7 @@ import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
+import { fingerprintOf } from "../../base/removals.ts";
 import type { SignedMail } from "../../base/schemas.ts";
 import {
   type ApiParams,
@@ -204,7 +205,7 @@ export function createMailReceiver(nara: FriendsContext, deps: MailReceiverDeps)
     const { key: friendKey, name } = mail.from;
     // A friend is identified by key, even if another nara has since taken the name.
     const isKnown = findFriend(userData, friendKey)?.card.name === name;
-    const verdict = isKnown ? "valid" : await verifyCard(nara, mail.from);
+    const verdict = isKnown ? "valid" : await verifySender(nara, mail);
     if (verdict === "unavailable") return err("its sender cannot be looked up");
     // The sender's name may not be in the server's directory yet. An honest sender gets no receipt
     // and retries later, by which time the server has registered the name.
@@ -271,13 +272,24 @@ export function createMailReceiver(nara: FriendsContext, deps: MailReceiverDeps)
     /** Fetches the waiting mail. Failures are retried in the background. */
     fetch: fetching.run,
     /** Processes directly delivered mail. Resolves to false if it cannot be processed now. */
-    receiveDirect: (sealed: string): Promise<boolean> =>
+    receiveDirect: async (sealed: string): Promise<boolean> =>
+      (await sync.mayContinue()) &&
       guard.attempt("direct", () => receive(sealed, msOf(nara.clock.nowNs()))).finally(acknowledge),
     stop(): void {
       fetching.stop();
       acknowledging.stop();
     },
   };
+}
+
+/** A deleted nara owns no name any more, but its letters are still delivered. */
+async function verifySender(nara: FriendsContext, { from, content }: Mail) {
+  const verdict = await verifyCard(nara, from);
+  if (verdict !== "unknown" || content.type === "ask") return verdict;
+  const fingerprints = [from.name, from.key].map(fingerprintOf);
+  const found = await nara.server.request("directory.removals", { fingerprints });
+  if (!found.ok) return found.error === "unsupported" ? verdict : "unavailable";
+  return fingerprints.every((it) => found.value.deleted.includes(it)) ? "valid" : verdict;
 }
 
 export interface MailContext {

@@ -2,9 +2,14 @@
  * Synchronises the user data with its encrypted copy on the server (docs/explanation/user-data.md).
  * Sync runs after each burst of changes, after each reconnect, and every five minutes. Every run
  * checks the server's list of segments, which it gets either from an upload or from a pull.
+ *
+ * A device that has been signed out (user-data/devices.ts) finds that out when it pulls. So on each
+ * connection, it uploads nothing and stays off the plaza until it has pulled.
  */
 
+import pLimit from "p-limit";
 import * as v from "valibot";
+import { createListeners } from "../../../nara/base/listeners.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { err, ok } from "../../../nara/base/result.ts";
@@ -15,9 +20,10 @@ import { type ApiOf, builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { appPorts } from "../../base/app-ports.ts";
 import { createTextCipher } from "../../base/ciphers.ts";
+import { ownDeviceId } from "../../user-data/devices.ts";
 import { collection, syncSetting } from "../../user-data/records.ts";
 import { createReplication, type SyncResult } from "../../user-data/replication.ts";
-import { userDataService } from "../../user-data/user-data.ts";
+import { type Transaction, userDataService } from "../../user-data/user-data.ts";
 
 /**
  * The state of sync.
@@ -91,6 +97,8 @@ const intervalMs = 300_000;
 const gapIntervalMs = 30_000;
 /** How long shutdown waits for the last changes to be uploaded. */
 const flushTimeoutMs = 2000;
+/** How long a device that may have been signed out waits for a connection, and then for the pull. */
+const checkTimeoutsMs = { connection: 10_000, pull: 50_000 };
 
 export type Sync = ApiOf<typeof deviceSyncService>;
 
@@ -102,13 +110,22 @@ export const deviceSyncService = builtInService({
     const cipher = createTextCipher(nara.identity.soul.seed, "nara:sync:v1", nara.random);
     const onGap = createItemGuard(nara, "a sync segment").setAside;
     const recoveryGuard = createItemGuard(nara, "a recovery key");
-    const replication = createReplication({ userData, server, cipher, random: nara.random, onGap });
+    const request: typeof server.request = async (method, params) =>
+      hasPulled || method === "sync.list" || method === "sync.read"
+        ? server.request(method, params)
+        : err("unavailable");
+    const { random } = nara;
+    const replication = createReplication({ userData, server: { request }, cipher, random, onGap });
+    /** Notified after each attempt to pull, with whether a lost connection has interrupted it. */
+    const pulls = createListeners<boolean>(nara.log);
     const isEnabled = (): boolean | undefined => userData.get(syncSetting, "enabled");
     /** The wrapped souls that have been sent to the server on the current connection. */
     const registered = new Map<string, string | null>();
     let state: SyncState = "syncing";
     let syncedAtMs: number | undefined;
     let hasPulled = false;
+    let isSignedOut = false;
+    let lostConnections = 0;
     let restored: RestoreState = "pending";
     let cancelBatch: Cancel | undefined;
     let unsubscribe: Cancel | undefined;
@@ -119,21 +136,17 @@ export const deviceSyncService = builtInService({
       nara.viewChanged();
     };
 
-    const registerWrappedSouls = async (): Promise<SyncResult> => {
-      let result: SyncResult = ok(undefined);
-      for (const id of userData.ids(wrappedSouls)) {
-        const wrappedSoul = isEnabled() ? (userData.get(wrappedSouls, id) ?? null) : null;
-        if (registered.get(id) === wrappedSoul) continue;
-        const response = await server.request("recovery.set", { id, wrappedSoul });
-        if (response.ok) registered.set(id, wrappedSoul);
-        else if (server.state() !== "connected") return response;
-        else {
-          recoveryGuard.setAside(id, response.error);
-          result = response;
-        }
-      }
-      return result;
+    const register = async (id: string): Promise<SyncResult> => {
+      const wrappedSoul = isEnabled() ? (userData.get(wrappedSouls, id) ?? null) : null;
+      if (registered.get(id) === wrappedSoul) return ok(undefined);
+      const response = await request("recovery.set", { id, wrappedSoul });
+      if (response.ok) return ok(void registered.set(id, wrappedSoul));
+      if (hasPulled) recoveryGuard.setAside(id, response.error);
+      return response;
     };
+    const registerWrappedSouls = async (): Promise<SyncResult> =>
+      (await pLimit(8).map(userData.ids(wrappedSouls), register)).findLast((it) => !it.ok) ??
+      ok(undefined);
 
     const closeBatch = (): void => {
       cancelBatch?.();
@@ -161,9 +174,17 @@ export const deviceSyncService = builtInService({
     };
 
     const findRestored = (): RestoreState => {
-      // While sync is off, the server's copy holds only that setting.
+      // While sync is off, the server's copy holds nothing to restore.
       if (!replication.hasCopy() || isEnabled() === false) return "nothing";
       return replication.hasGaps() ? "partial" : "complete";
+    };
+
+    const signOut = (): SyncState => {
+      [hasPulled, isSignedOut] = [false, true];
+      task.stop();
+      pulls.notify(false);
+      ports.onSignedOut();
+      return "offline";
     };
 
     const exchange = async (): Promise<SyncState> => {
@@ -174,11 +195,17 @@ export const deviceSyncService = builtInService({
         if (replication.matchesServer()) return result;
         hasPulled = false;
       }
+      const lostBefore = lostConnections;
       const pulled = await replication.pull();
-      hasPulled = pulled.ok || pulled.error === "unsupported";
+      if (!pulled.ok && pulled.error === "signed-out") return signOut();
+      // Another device may have been connected in between.
+      const isInterrupted = lostConnections > lostBefore;
+      hasPulled = pulled.ok ? !isInterrupted : pulled.error === "unsupported";
+      pulls.notify(isInterrupted);
       if (hasPulled && (restored === "pending" || restored === "partial"))
         restored = findRestored();
-      return pulled.ok ? upload() : stateAfter(pulled.error);
+      if (!pulled.ok) return stateAfter(pulled.error);
+      return hasPulled ? upload() : "offline";
     };
 
     const task = createBackgroundTask(
@@ -202,12 +229,39 @@ export const deviceSyncService = builtInService({
       return hasPulled;
     };
 
+    const mayContinue = async (): Promise<boolean> => {
+      if (hasPulled || isSignedOut || ownDeviceId(userData) === undefined) return !isSignedOut;
+      let stopWaiting!: Cancel;
+      const checked = new Promise<void>((resolve) => {
+        stopWaiting = pulls.add((isInterrupted) => {
+          if (!isInterrupted && server.state() !== "disconnected") resolve();
+        });
+      });
+      void ensurePulled();
+      await waitAtMost(nara, checkTimeoutsMs.connection, checked);
+      // Until one of two devices has yielded, each ends the other's connection.
+      const isContested = restored === "pending" && lostConnections > 0;
+      if (isContested || server.state() === "connected")
+        await waitAtMost(nara, checkTimeoutsMs.pull, checked);
+      stopWaiting();
+      return !isSignedOut;
+    };
+    nara.plaza.beforeOpen(mayContinue);
+
     const flush = async (): Promise<FlushResult> => {
       if (!(await task.run())) return "offline";
       if (state === "off" || state === "unsupported")
         return userData.isPersistent ? "durable" : "volatile";
       // If no user data is pending, the quota error came from uploading a wrapped soul.
       return state === "quota" && replication.hasPending() ? "quota" : "durable";
+    };
+
+    const flushRecords = async (): Promise<FlushResult> => {
+      const result = await flush();
+      // The failure may concern only a recovery key, which must not hold up mail.
+      if (result !== "offline" || !hasPulled) return result;
+      const isDurable = isEnabled() ? !replication.hasPending() : userData.isPersistent;
+      return isDurable ? "durable" : result;
     };
 
     const syncNow = async () => {
@@ -236,12 +290,23 @@ export const deviceSyncService = builtInService({
       /** Returns whether this device may lack records, because a segment is unreadable. */
       hasGaps: replication.hasGaps,
       /** Syncs all changes made so far, and resolves with the result for the user's records. */
-      async flush(): Promise<FlushResult> {
-        const result = await flush();
-        // The failure may concern only a recovery key, which must not hold up mail.
-        if (result !== "offline" || !hasPulled) return result;
-        const isDurable = isEnabled() ? !replication.hasPending() : userData.isPersistent;
-        return isDurable ? "durable" : result;
+      flush: flushRecords,
+      /** Calls a listener after each successful pull. Call it in `setup`. */
+      onPulled: (listener: () => void): Cancel => pulls.add(() => hasPulled && listener()),
+      /**
+       * Resolves with false if this device has been signed out. If the server cannot say, the device
+       * continues.
+       */
+      mayContinue,
+      /** Makes a change that is pointless unless the server has it. It is not made while offline. */
+      async changeOnServer(change: (transaction: Transaction) => void) {
+        if ((await flushRecords()) === "offline") return err({ code: "not-connected" });
+        if (!isEnabled()) return err({ code: "only-on-device" });
+        const saved = await userData.update(change);
+        const synced = saved.ok ? await syncNow() : saved;
+        return synced.ok || synced.error.code !== "not-connected"
+          ? synced
+          : err({ code: "change-pending" });
       },
       async start() {
         // Load first, so that later services start with the user's data. If loading fails, the sync
@@ -252,7 +317,10 @@ export const deviceSyncService = builtInService({
           else nara.viewChanged();
           cancelBatch ??= nara.after(batchMs, task.run);
         });
+        let isConnected = server.state() === "connected";
         unsubscribe = server.onStateChange(() => {
+          if (isConnected) lostConnections += 1;
+          isConnected = server.state() === "connected";
           hasPulled = false;
           registered.clear();
           void (server.state() === "connected" ? ensurePulled() : task.run());

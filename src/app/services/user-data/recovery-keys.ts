@@ -1,8 +1,8 @@
 /**
- * Manages the recovery keys with which a user can restore the soul: a cookie, a link, and passkeys
- * (docs/explanation/user-data.md). Each key wraps (encrypts) a copy of the soul, and the sync
- * service uploads these copies to the server. The cookie key and the link key are derived from the
- * soul with HKDF, so they are the same on all of the user's devices.
+ * Manages the recovery keys with which a user can restore the soul: links and passkeys, and the
+ * cookie of each device (docs/explanation/user-data.md). Each key wraps (encrypts) a copy of the
+ * soul, and the sync service uploads these copies to the server. A key's id is its hash, and its date
+ * is that of its copy's record.
  */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
@@ -11,21 +11,32 @@ import * as v from "valibot";
 import { ok } from "../../../nara/base/result.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
 import { utf8 } from "../../../nara/codec/utf8.ts";
+import type { Identity } from "../../../nara/identity/identity.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
-import { command } from "../../../nara/runtime/service-api.ts";
+import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { labelOf, unwrapSoul, wrapSoul } from "../../base/ciphers.ts";
+import { devices } from "../../user-data/devices.ts";
 import { collection } from "../../user-data/records.ts";
-import { userDataService } from "../../user-data/user-data.ts";
-import { wrappedSouls } from "./device-sync.ts";
+import {
+  amend,
+  changedAtMs,
+  type Transaction,
+  userDataService,
+} from "../../user-data/user-data.ts";
+import { deviceSyncService, wrappedSouls } from "./device-sync.ts";
 import { preferences } from "./preferences.ts";
 
+export interface RecoveryKeyView {
+  readonly id: string;
+  readonly type: "link" | "passkey";
+  /** The only domain on which a passkey works, if it is known. */
+  readonly domain: string | undefined;
+  readonly createdAtMs: number;
+}
+
 export interface RecoveryKeysView {
-  /**
-   * The domain of each passkey. A passkey works only on the domain where it was created, so a
-   * passkey whose domain is unknown is omitted.
-   */
-  readonly passkeyDomains: readonly string[];
-  readonly hasLink: boolean;
+  /** Oldest first. */
+  readonly all: readonly RecoveryKeyView[];
   /**
    * Whether the user has responded, on any device, to the one-time prompt to set up a passkey or
    * link.
@@ -33,74 +44,93 @@ export interface RecoveryKeysView {
   readonly isOfferClosed: boolean;
 }
 
-/** The WebAuthn relying party id of each passkey, by the id of its wrapped soul. */
+/** The WebAuthn relying party id of each passkey, by id. */
 const passkeyDomains = collection("passkey-domains", v.string());
+/** The key of each link, by id, so that every device can show it. */
+const linkKeys = collection("link-keys", v.string());
 const closedOffers = collection("closed-offers", v.boolean(), { isAutomatic: true });
+
+/**
+ * Returns a key that an earlier release has derived from the soul. Stored data may have a copy for
+ * it. New keys are random, because a derived one cannot be replaced.
+ */
+export const derivedKeyOf = ({ soul, name }: Identity, purpose: "cookie" | "link"): string =>
+  bytesToHex(hkdf(sha256, soul.seed, utf8(`nara:recovery-${purpose}:v1`), utf8(name), 32));
 
 export const recoveryKeysService = builtInService({
   name: "recovery-keys",
-  needs: { userData: userDataService },
-  setup(nara, { userData }) {
+  needs: { userData: userDataService, sync: deviceSyncService },
+  setup(nara, { userData, sync }) {
     const { identity } = nara;
-    // Include the name in the derivation. One soul can be used under two names, and each name needs
-    // its own wrapped copy.
-    const deriveKey = (purpose: string): string =>
-      bytesToHex(
-        hkdf(
-          sha256,
-          identity.soul.seed,
-          utf8(`nara:recovery-${purpose}:v1`),
-          utf8(identity.name),
-          32,
-        ),
-      );
-    const [cookieKey, linkKey] = [deriveKey("cookie"), deriveKey("link")];
-    const linkId = sha256Hex(linkKey);
+    const derivedLinkKey = derivedKeyOf(identity, "link");
+    const derivedLinkId = sha256Hex(derivedLinkKey);
+    const derivedCookieId = sha256Hex(derivedKeyOf(identity, "cookie"));
+    const linkKeyOf = (id: string): string | undefined =>
+      id === derivedLinkId ? derivedLinkKey : userData.get(linkKeys, id);
 
-    const view = (): RecoveryKeysView => {
-      const ids = userData.entries(wrappedSouls).map(([id]) => id);
-      return {
-        passkeyDomains: ids.flatMap((id) => userData.get(passkeyDomains, id) ?? []),
-        hasLink: ids.includes(linkId),
-        isOfferClosed: userData.get(closedOffers, "recovery") ?? false,
-      };
+    const list = (): RecoveryKeyView[] => {
+      const cookieIds = new Set([derivedCookieId, ...userData.ids(devices)]);
+      return userData
+        .entries(wrappedSouls)
+        .filter(([id]) => !cookieIds.has(id))
+        .map(
+          ([id]): RecoveryKeyView => ({
+            id,
+            type: linkKeyOf(id) === undefined ? "passkey" : "link",
+            domain: userData.get(passkeyDomains, id),
+            createdAtMs: changedAtMs(userData, wrappedSouls, id) ?? 0,
+          }),
+        )
+        .sort((a, b) => a.createdAtMs - b.createdAtMs);
     };
+    const listLinkKeys = (): string[] => list().flatMap(({ id }) => linkKeyOf(id) ?? []);
 
     const nickname = () => userData.get(preferences, "nickname")?.nickname;
     const wrap = (key: string): string =>
       wrapSoul({ ...identity, nickname: nickname() }, key, nara.random);
+    const unwrap = (key: string) =>
+      unwrapSoul(userData.get(wrappedSouls, sha256Hex(key)) ?? "", key, nara.random);
 
     /**
-     * Updates the nickname that the recovery link shows. A passkey retains the nickname that it was
+     * Updates the nickname that the recovery links show. A passkey retains the nickname that it was
      * created with, because its key is not stored. A failure is retried at the next start.
      */
-    const relabelLink = (): void =>
+    const relabelLinks = (): void =>
       void userData.update((transaction) => {
-        const wrapped = userData.get(wrappedSouls, linkId);
-        if (wrapped && unwrapSoul(wrapped, linkKey, nara.random)?.nickname !== labelOf(nickname()))
-          transaction.set(wrappedSouls, linkId, wrap(linkKey));
+        for (const key of listLinkKeys())
+          if (unwrap(key)?.nickname !== labelOf(nickname()))
+            amend(userData, transaction, wrappedSouls, sha256Hex(key), wrap(key));
       });
 
-    const addKey = (key: string, passkeyDomain?: string) =>
+    /** Wraps the soul with a key, unless that has been done under this name. Returns the key. */
+    const add = (transaction: Transaction, key: string): string => {
+      if (unwrap(key)?.name !== identity.name)
+        transaction.set(wrappedSouls, sha256Hex(key), wrap(key));
+      return key;
+    };
+
+    const addLinkKey = () =>
       userData.transact((transaction) => {
-        const id = sha256Hex(key);
-        if (userData.get(wrappedSouls, id) === undefined)
-          transaction.set(wrappedSouls, id, wrap(key));
-        if (passkeyDomain !== undefined) transaction.set(passkeyDomains, id, passkeyDomain);
-        return ok(key);
+        const key = listLinkKeys().at(-1) ?? bytesToHex(nara.random.bytes(32));
+        transaction.set(linkKeys, sha256Hex(key), key);
+        return ok(add(transaction, key));
       });
 
-    userData.watch(preferences, relabelLink);
-    userData.watch(wrappedSouls, () => nara.viewChanged());
-    userData.watch(passkeyDomains, () => nara.viewChanged());
-    userData.watch(closedOffers, () => nara.viewChanged());
+    userData.watch(preferences, relabelLinks);
+    for (const changed of [wrappedSouls, passkeyDomains, linkKeys, closedOffers])
+      userData.watch(changed, () => nara.viewChanged());
     return {
-      views: { recoveryKeys: view },
+      add,
+      views: {
+        recoveryKeys: (): RecoveryKeysView => ({
+          all: list(),
+          isOfferClosed: userData.get(closedOffers, "recovery") ?? false,
+        }),
+      },
       // Adding a key is idempotent and returns the key. It also enables sync, unless the user has
       // disabled it.
       commands: {
-        addCookieKey: command({ takes: [], sends: false, run: () => addKey(cookieKey) }),
-        addLinkKey: command({ takes: [], sends: false, run: () => addKey(linkKey) }),
+        addLinkKey: command({ takes: [], sends: false, run: addLinkKey }),
         /** Adds a passkey, given the output of its WebAuthn PRF extension in hex, and its domain. */
         addPasskey: command({
           takes: [
@@ -108,7 +138,21 @@ export const recoveryKeysService = builtInService({
             v.pipe(v.string(), v.nonEmpty(), v.maxLength(253)),
           ],
           sends: false,
-          run: (key: string, domain: string) => addKey(key, domain),
+          run: (key: string, domain: string) =>
+            userData.transact((transaction) => {
+              transaction.set(passkeyDomains, sha256Hex(key), domain);
+              return ok(add(transaction, key));
+            }),
+        }),
+        /** Succeeds when the link or passkey with this id no longer restores the nara. */
+        removeRecoveryKey: command({
+          takes: [shortText],
+          sends: false,
+          run: (id: string) =>
+            sync.changeOnServer((transaction) => {
+              for (const listed of [wrappedSouls, passkeyDomains, linkKeys])
+                transaction.delete(listed, id);
+            }),
         }),
         closeRecoveryOffer: command({
           takes: [],

@@ -23,8 +23,8 @@ export const devices = {
       command,
       " and open the address it prints.",
     ],
-    cannotRevoke:
-      "Only add a device you trust. You can't revoke its access later, even if it's lost or stolen.",
+    trust:
+      "Only add a device you trust. You can sign it out later, but whoever has copied your nara from it keeps it.",
     scanThere: "Scan this code with your other device to use your nara there too.",
     preparing: "Getting a code…",
     spent: "The code has been used or has expired.",
@@ -78,6 +78,22 @@ export const devices = {
     accept: (name: ShownName) => `Continue as ${name}`,
     cancel: "Cancel",
   },
+  list: {
+    kind: (browser: string | undefined, system: string | undefined) =>
+      browser && system ? `${browser} on ${system}` : (browser ?? system ?? "Unknown device"),
+    confirm: "Sign it out",
+    working: "Signing it out…",
+    thisDevice: "This device",
+    lastUsed: (ago: string) => `Last used ${ago}`,
+    warning:
+      "The next time that device connects, it deletes your nara and its data. Its notifications stop at once. Anything it hasn't backed up yet is lost.",
+    limits:
+      "Signing a device out can't take back a copy: whoever has copied your soul or a backup file is still your nara. A device that stays offline keeps what it has.",
+    done: "That device is signed out. If it had your recovery link or a passkey, replace or remove them below.",
+    otherWays: "Other ways back in",
+    backup: "A backup file always signs in again, whatever you remove here.",
+    needsSync: "Your devices can only be listed and signed out with sync on.",
+  },
   recovery: {
     withPasskey:
       "Use a passkey or recovery link to get your nara back on any device, friends and letters included.",
@@ -85,8 +101,17 @@ export const devices = {
       "Use a recovery link to get your nara back on any device, friends and letters included.",
     notOffered: "This site doesn't offer passkeys or recovery links. Save a backup instead.",
     needsSync: "Passkeys and recovery links only work with sync on. Save a backup instead.",
-    passkeys: (count: number, domain: string) =>
-      `You've created ${count === 1 ? "a passkey" : `${count} passkeys`} for ${domain}.`,
+    link: "Recovery link",
+    passkey: (domain: string | undefined) => (domain ? `Passkey for ${domain}` : "Passkey"),
+    created: (date: string) => `Created on ${date}`,
+    replace: "Replace",
+    remove: "Remove",
+    warnings: {
+      link: "This link will stop working, wherever it's saved. Your devices stay signed in, and a backup file still works.",
+      passkey:
+        "This passkey will stop working. Your devices stay signed in, and a backup file still works.",
+    },
+    removed: "It no longer works.",
     addPasskey: "Create a passkey",
     passkeyAdded:
       "Your passkey is ready. It only works at this address, so save the recovery link too.",
@@ -127,7 +152,10 @@ export const devices = {
     unknownScope: (name: ShownName) =>
       `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. It may be permanent, even if you have a backup, but this site hasn't confirmed that.`,
     final: "This can't be undone, not even with a backup, a passkey or a recovery link.",
-    others: "Friends keep the letters they've already received.",
+    others: "Friends keep your letters, and still get those that you've sent.",
+    othersHere: "Friends keep the letters they've already received.",
+    alsoReplaced:
+      "This also deletes the naras you replaced on this device, in the same way. To spare one, save its data and remove it under “Replaced naras” first:",
     confirm: "I understand that my nara will be gone for good",
     confirmHere: "I understand that this may be the only copy of my nara",
     button: (name: ShownName) => `Delete ${name}`,
@@ -149,6 +177,8 @@ export const devices = {
       "not-found":
         "You had a nara in this browser, but its backup couldn't be found. Try again later, or sign in another way.",
       erased: "Your nara has been deleted.",
+      "by-other-device":
+        "This device was signed out from another one, so the nara and its data have been removed from it.",
     },
     newHere: "New here? A nara is a little creature that lives in your browser.",
     startAnew: "Start with a new nara",

@@ -6,6 +6,7 @@ export const me = {
     nara: { label: "Profile", meaning: "Personality and latest news" },
     album: { label: "Album", meaning: "Dreams and keepsakes" },
     notebook: { label: "Notebook", meaning: "A private note" },
+    devices: { label: "Devices", meaning: "Where your nara is signed in" },
     settings: { label: "Settings", meaning: "Name, language, backup" },
   },
 };

@@ -21,8 +21,8 @@ export const devices: typeof english.devices = {
       command,
       " y abre la dirección que aparezca.",
     ],
-    cannotRevoke:
-      "Añade solo dispositivos de confianza. No podrás revocar su acceso, aunque los pierdas o te los roben.",
+    trust:
+      "Añade solo dispositivos de confianza. Podrás cerrar su sesión más adelante, pero quien haya copiado a tu nara desde allí lo conservará.",
     scanThere: "Escanea este código con tu otro dispositivo para usar tu nara también allí.",
     preparing: "Generando un código…",
     spent: "El código ya se ha usado o ha caducado.",
@@ -72,6 +72,24 @@ export const devices: typeof english.devices = {
     accept: (name) => `Continuar como ${name}`,
     cancel: "Cancelar",
   },
+  list: {
+    kind: (browser, system) =>
+      browser && system
+        ? `${browser} en ${system}`
+        : (browser ?? system ?? "Dispositivo desconocido"),
+    confirm: "Cerrar su sesión",
+    working: "Cerrando su sesión…",
+    thisDevice: "Este dispositivo",
+    lastUsed: (ago) => `Último uso: ${ago}`,
+    warning:
+      "La próxima vez que se conecte, ese dispositivo borrará a tu nara y sus datos. Sus notificaciones cesan al momento. Se perderá lo que aún no haya sincronizado.",
+    limits:
+      "Cerrar una sesión no recupera las copias: quien haya copiado tu alma o una copia de seguridad sigue siendo tu nara. Un dispositivo que no vuelva a conectarse conserva lo que tiene.",
+    done: "Se ha cerrado la sesión de ese dispositivo. Si tenía tu enlace de recuperación o una llave de acceso, sustitúyelos o quítalos abajo.",
+    otherWays: "Otras formas de volver a entrar",
+    backup: "Con una copia de seguridad siempre podrás volver a entrar, quites lo que quites aquí.",
+    needsSync: "Para ver tus dispositivos y cerrar sus sesiones hace falta la sincronización.",
+  },
   recovery: {
     withPasskey:
       "Con una llave de acceso o un enlace de recuperación puedes recuperar a tu nara en cualquier dispositivo, con tus amigos y tus cartas.",
@@ -81,8 +99,17 @@ export const devices: typeof english.devices = {
       "Este sitio no ofrece llaves de acceso ni enlaces de recuperación. Guarda una copia de seguridad.",
     needsSync:
       "Las llaves de acceso y los enlaces de recuperación necesitan la sincronización. Actívala o guarda una copia.",
-    passkeys: (count, domain) =>
-      `Has creado ${count === 1 ? "una llave" : `${count} llaves`} de acceso para ${domain}.`,
+    link: "Enlace de recuperación",
+    passkey: (domain) => (domain ? `Llave de acceso para ${domain}` : "Llave de acceso"),
+    created: (date) => `Se creó el ${date}`,
+    replace: "Sustituir",
+    remove: "Quitar",
+    warnings: {
+      link: "Este enlace dejará de funcionar, esté donde esté guardado. La sesión seguirá abierta en tus dispositivos, y una copia de seguridad seguirá sirviendo.",
+      passkey:
+        "Esta llave de acceso dejará de funcionar. La sesión seguirá abierta en tus dispositivos, y una copia de seguridad seguirá sirviendo.",
+    },
+    removed: "Ya no funciona.",
     addPasskey: "Crear una llave de acceso",
     passkeyAdded:
       "Tu llave de acceso está lista. Solo funciona en esta dirección, así que guarda también el enlace de recuperación.",
@@ -125,7 +152,10 @@ export const devices: typeof english.devices = {
       `Se eliminará a ${name} del servidor y de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. Puede ser definitivo, aunque tengas una copia de seguridad, pero este sitio no lo ha confirmado.`,
     final:
       "No se puede deshacer, ni siquiera con una copia de seguridad, una llave de acceso o un enlace de recuperación.",
-    others: "Tus amigos conservarán las cartas que ya hayan recibido.",
+    others: "Tus amigos conservarán tus cartas, y recibirán las que ya hayas enviado.",
+    othersHere: "Tus amigos conservarán las cartas que ya hayan recibido.",
+    alsoReplaced:
+      "También se eliminarán, de la misma forma, los naras que reemplazaste en este dispositivo. Para conservar alguno, guarda antes sus datos y quítalo en «Naras reemplazados»:",
     confirm: "Entiendo que perderé a mi nara para siempre",
     confirmHere: "Entiendo que esta puede ser la única copia de mi nara",
     button: (name) => `Eliminar a ${name}`,
@@ -147,6 +177,8 @@ export const devices: typeof english.devices = {
       "not-found":
         "Tenías un nara en este navegador, pero no se encuentra su copia. Inténtalo más tarde o inicia sesión de otra forma.",
       erased: "Tu nara se ha eliminado.",
+      "by-other-device":
+        "La sesión de este dispositivo se cerró desde otro, así que el nara y sus datos se han borrado de aquí.",
     },
     newHere: "¿Es tu primera vez? Un nara es una criaturita que vive en tu navegador.",
     startAnew: "Empezar con un nara nuevo",

@@ -5,6 +5,7 @@ export const me: typeof english.me = {
     nara: { label: "Perfil", meaning: "Personalidad y novedades" },
     album: { label: "Álbum", meaning: "Sueños y recuerdos" },
     notebook: { label: "Cuaderno", meaning: "Una nota privada" },
+    devices: { label: "Dispositivos", meaning: "Dónde tienes la sesión abierta" },
     settings: { label: "Ajustes", meaning: "Nombre, idioma, copia de seguridad" },
   },
 };

@@ -115,7 +115,10 @@ const checksumOf = (values: readonly number[]): number =>
 
 const inGroups = (code: string): string => code.replace(/(.{3})(?=.)/g, "$1 ");
 
-export type UnwrappedNara = CommandResults["unwrapSoul"];
+export type UnwrappedNara = CommandResults["unwrapSoul"] & {
+  /** True if another device has just sent it, so that the user still has that device. */
+  readonly isLinked?: true;
+};
 interface Page {
   readonly client: Pick<NaraClient, "request">;
   readonly catalogue: Pick<VillageCatalogue, "linkErrors">;
@@ -145,7 +148,10 @@ export async function receiveSoul(
 ): Promise<ShownResult<UnwrappedNara> | undefined> {
   while (!signal.aborted) {
     const response = await fetchText(`rendezvous/${idOf(code)}`);
-    if (response?.status !== 204) return unwrap(page, code, response);
+    if (response?.status !== 204) {
+      const nara = await unwrap(page, code, response);
+      return nara.ok ? { ...nara, value: { ...nara.value, isLinked: true } } : nara;
+    }
     await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   }
   return undefined;

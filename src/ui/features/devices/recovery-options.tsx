@@ -5,15 +5,15 @@
  * this copy, and the encrypted user data, on the server.
  */
 
-import { bytesToHex } from "@noble/hashes/utils.js";
-import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
-import type { Catalogue } from "../../../locales/catalogue.ts";
+import { createEffect, createResource, createSignal, For, onMount, Show } from "solid-js";
+import type { RecoveryKeyView } from "../../../app/services/user-data/recovery-keys.ts";
 import { runAfter, runEvery } from "../../base/scoped.ts";
+import { Confirmation } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import { hiddenWords } from "../../components/nara-name.tsx";
 import {
   canSync,
-  countPasskeysHere,
   type NaraClient,
   type ShownResult,
   syncStateOf,
@@ -25,6 +25,7 @@ import { useViewTexts } from "../../context/view-texts.ts";
 import { linkWithSecret } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, isOnLoopback, LoopbackNotice, ShownCode } from "./codes.tsx";
 import { isCodeSpent, newLinkCode, pollIntervalMs, sendSoul, withdrawCode } from "./link-code.ts";
+import { canUsePasskeys, createPasskey, type DeviceErrorTexts } from "./passkeys.ts";
 
 /**
  * Returns the sign-in URL for a link code or a recovery key. On a secondary domain, the URL leads
@@ -62,8 +63,7 @@ export async function createRecoveryLink(
 }
 
 /**
- * Lets the user create a passkey or view the recovery link. Used in Settings and in the one-time
- * prompt on the home page.
+ * Lists the passkeys and recovery links, and lets the user add, replace and remove them.
  */
 export const RecoveryOptions = () => {
   const { client, names } = usePage();
@@ -83,6 +83,16 @@ export const RecoveryOptions = () => {
     const created = await feedback.waitFor(createRecoveryLink(client, errors));
     if (created.ok) setLink(created.value);
   };
+  const end = async ({ id, type }: RecoveryKeyView, action: EndAction): Promise<void> => {
+    // A passkey can only be created during the tap, and its creation can be cancelled.
+    if (action === "replace" && type === "passkey" && !(await feedback.waitFor(addPasskey())).ok)
+      return;
+    if (type === "link") setLink(undefined);
+    if (!(await feedback.request("removeRecoveryKey", [id])).ok) return;
+    if (action === "remove") feedback.show(texts.removed);
+    else if (type === "link") await showLink();
+    else feedback.show(texts.passkeyAdded);
+  };
 
   return (
     <Show
@@ -90,8 +100,18 @@ export const RecoveryOptions = () => {
       fallback={<p>{syncStateOf(client) === "unsupported" ? texts.notOffered : texts.needsSync}</p>}
     >
       <p>{hasPasskeySupport() ? texts.withPasskey : texts.withLink}</p>
-      <Show when={countPasskeysHere(client)}>
-        {(count) => <p class="help">{texts.passkeys(count(), location.hostname)}</p>}
+      <Show when={client.view.recoveryKeys.all.length > 0}>
+        <ul class="group ways-back">
+          <For each={client.view.recoveryKeys.all}>
+            {(key) => (
+              <RecoveryKey
+                key={key}
+                mayReplace={key.type === "link" || hasPasskeySupport() === true}
+                onEnd={(action) => end(key, action)}
+              />
+            )}
+          </For>
+        </ul>
       </Show>
       <p class="buttons">
         <Show when={hasPasskeySupport()}>
@@ -119,90 +139,58 @@ export const RecoveryOptions = () => {
   );
 };
 
+type EndAction = "replace" | "remove";
+
+const RecoveryKey = (props: {
+  readonly key: RecoveryKeyView;
+  readonly mayReplace: boolean;
+  readonly onEnd: (action: EndAction) => unknown;
+}) => {
+  const { recovery: texts } = useViewTexts("devices");
+  const dates = useTexts("dates");
+  const [chosen, choose] = createSignal<EndAction>();
+  const label = (): string =>
+    props.key.type === "link" ? texts.link : texts.passkey(props.key.domain);
+  return (
+    <li>
+      <div class="setting">
+        <span>
+          {label()} <small>{texts.created(dates.date(props.key.createdAtMs))}</small>
+        </span>
+        <div class="buttons">
+          <For each={props.mayReplace ? (["replace", "remove"] as const) : (["remove"] as const)}>
+            {(action) => (
+              <button type="button" onClick={() => choose(action)}>
+                {texts[action]}
+                {hiddenWords(` ${label()}`)}
+              </button>
+            )}
+          </For>
+        </div>
+      </div>
+      <Show when={chosen()} keyed>
+        {(action) => (
+          <Confirmation
+            warning={texts.warnings[props.key.type]}
+            action={texts[action]}
+            block="nearest"
+            onConfirm={() => {
+              choose(undefined);
+              props.onEnd(action);
+            }}
+            onCancel={() => choose(undefined)}
+          />
+        )}
+      </Show>
+    </li>
+  );
+};
+
 export const RecoverySheet = () => (
   <Dialog id="recovery" title={useTexts("titles").views.recovery()}>
     <RecoveryOptions />
   </Dialog>
 );
-
-// The following functions derive a recovery key from a passkey with the PRF extension (WebAuthn
-// Level 3, §10.1.4). The server never verifies an assertion, so the challenges are arbitrary, and
-// only the domain of the credential is stored.
-
-type DeviceErrorTexts = Catalogue["linkErrors"];
-
-const extensions = {
-  prf: { eval: { first: new TextEncoder().encode("nara:recovery-passkey:v1") } },
-};
-/** COSE identifiers of Ed25519, ES256 and RS256. */
-const algorithms = [-8, -7, -257];
-
-/**
- * Returns whether the browser may support the PRF extension on this origin. Support by the
- * authenticator is known only after using it.
- */
-export async function canUsePasskeys(): Promise<boolean> {
-  // WebAuthn requires a domain name as the relying party id, so it does not work at an IP address.
-  const isIpAddress = /^[\d.]+$|:/.test(location.hostname);
-  if (isIpAddress || typeof PublicKeyCredential === "undefined") return false;
-  const capabilities = await PublicKeyCredential.getClientCapabilities?.().catch(() => undefined);
-  return capabilities?.["extension:prf"] !== false;
-}
-
-/** Creates a passkey, and returns its recovery key. Must be called during a user gesture. */
-async function createPasskey(name: string, texts: DeviceErrorTexts): Promise<ShownResult<string>> {
-  const credential = (await navigator.credentials
-    .create({
-      publicKey: {
-        rp: { name: "nara" },
-        // Use a random user id. Reusing an id would overwrite an earlier passkey, even if this
-        // attempt then fails.
-        user: { id: randomBytes(), name, displayName: name },
-        challenge: randomBytes(),
-        pubKeyCredParams: algorithms.map((alg) => ({ type: "public-key", alg })),
-        authenticatorSelection: { residentKey: "required", userVerification: "required" },
-        extensions,
-      },
-    })
-    .catch(() => null)) as PublicKeyCredential | null;
-  const key = keyOf(credential, texts);
-  if (key.ok || !credential?.getClientExtensionResults().prf?.enabled) return key;
-  // Some authenticators evaluate the PRF only in an assertion.
-  return readPasskey(texts, [{ type: "public-key", id: credential.rawId }]);
-}
-
-/**
- * Lets the user choose a passkey, and returns its recovery key. Must be called during a user
- * gesture.
- */
-export async function readPasskey(
-  texts: DeviceErrorTexts,
-  allowCredentials: PublicKeyCredentialDescriptor[] = [],
-): Promise<ShownResult<string>> {
-  const credential = await navigator.credentials
-    .get({
-      publicKey: {
-        challenge: randomBytes(),
-        userVerification: "required",
-        allowCredentials,
-        extensions,
-      },
-    })
-    .catch(() => null);
-  return keyOf(credential as PublicKeyCredential | null, texts);
-}
-
-function keyOf(
-  credential: PublicKeyCredential | null,
-  texts: DeviceErrorTexts,
-): ShownResult<string> {
-  if (credential === null) return { ok: false, error: texts.passkeyCancelled };
-  const output = credential.getClientExtensionResults().prf?.results?.first;
-  if (output === undefined) return { ok: false, error: texts.passkeyUnsupported };
-  return { ok: true, value: bytesToHex(new Uint8Array(output as ArrayBuffer)) };
-}
-
-const randomBytes = () => crypto.getRandomValues(new Uint8Array(32));
 
 /**
  * The TTL of an uploaded soul on the server (`tables.rendezvous`). After this time, the code
@@ -308,7 +296,7 @@ export const AddDevice = () => {
       <Show when={!canSync(page.client) || !isSynced()}>
         <p class="notice">{canSync(page.client) ? texts.notSynced : texts.noSync}</p>
       </Show>
-      <p>{texts.cannotRevoke}</p>
+      <p>{texts.trust}</p>
       <EnterOrShowCode initial="show" enter={<EnterCode />} show={<ShowCode />} />
     </>
   );

@@ -29,6 +29,7 @@ import {
 } from "./notices.tsx";
 import {
   InstallOffer,
+  LostDeviceQuestion,
   NamePrompt,
   NapOfferSlot,
   NotificationOffer,
@@ -79,6 +80,7 @@ export const Home = () => {
             <div class="notices">
               <ConnectionNotice />
               <SignInNotice />
+              <LostDeviceQuestion />
               <InNoticeSlot name="letter" isDue={writerOnCard(client.view.friends) !== undefined}>
                 <LetterCard />
               </InNoticeSlot>

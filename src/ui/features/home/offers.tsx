@@ -21,7 +21,7 @@ import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { useNicknameError } from "../../components/nickname.ts";
-import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
+import { canSync, countPasskeysHere, hasRecoveryLink } from "../../connection/nara-client.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { hasUserActed, NoticeSlotContext, useNoticeSlot } from "../../context/notice-slot.ts";
@@ -93,10 +93,16 @@ export const RecoveryOffer = () => {
     view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
   // Claim the turn while that data is loading, or the offer to install would take it and stay.
   const hasTurn = useNoticeSlot("recovery", () => {
-    const { hasLink, isOfferClosed } = view.recoveryKeys;
+    const { isOfferClosed } = view.recoveryKeys;
     const isDue = view.friends.all.length > 0 || isLaterDay() !== false;
     const isKnownSoon = isUpToDate() || view.sync.state === "syncing";
-    return isDue && isKnownSoon && !isOfferClosed && !hasLink && countPasskeysHere(client) === 0;
+    return (
+      isDue &&
+      isKnownSoon &&
+      !isOfferClosed &&
+      !hasRecoveryLink(client) &&
+      countPasskeysHere(client) === 0
+    );
   });
   // Errors are ignored here. The offer then stays visible, and the page's storage notice shows the
   // cause.
@@ -112,6 +118,31 @@ export const RecoveryOffer = () => {
         {texts.reason}{" "}
         <LinkButton onClick={accept}>{isLocalOnly() ? texts.saveBackup : texts.setUp}</LinkButton>{" "}
         <LinkButton onClick={close}>{texts.decline}</LinkButton>
+      </p>
+    </Show>
+  );
+};
+
+/** Asks once after a recovery, if the nara has another device. */
+export const LostDeviceQuestion = () => {
+  const { client, flags } = usePage();
+  const { lostDevice: texts } = useTexts("recoveryOffer");
+  const { open } = useViews();
+  const hasOthers = (): boolean => canSync(client) && client.view.devices.length > 1;
+  const close = () => flags.set("recovered", false);
+  createEffect(() => {
+    if (flags.has("recovered") && client.view.sync.restored !== "pending" && !hasOthers()) close();
+  });
+  const hasTurn = useNoticeSlot("lost-device", () => flags.has("recovered") && hasOthers());
+  const accept = (): void => {
+    close();
+    open("devices");
+  };
+  return (
+    <Show when={hasTurn()}>
+      <p class="notice">
+        {texts.question} <LinkButton onClick={accept}>{texts.yes}</LinkButton>{" "}
+        <LinkButton onClick={close}>{texts.no}</LinkButton>
       </p>
     </Show>
   );

@@ -15,6 +15,7 @@ import { NaraName } from "../../components/nara-name.tsx";
 import { OwnBlindSpots } from "../../components/own-blind-spots.tsx";
 import { Scenery } from "../../components/scenery.tsx";
 import { EmbedLink, ShareNara } from "../../components/share.tsx";
+import { canSync } from "../../connection/nara-client.ts";
 import { fetchOperatorInfo } from "../../connection/operator-info.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -28,6 +29,7 @@ const icons = {
   nara: "M12 20C2 13 3 5.500 8 5.500c2 0 3.300 1 4 2.500.7-1.500 2-2.500 4-2.500 5 0 6 7.500-4 14.500Z",
   album: "M4 5h16v14H4zM4 16l5-5 4 4 2.500-2.500L20 17M15.500 9h.01",
   notebook: "M6 4h13v16H6zM4 8h4M4 12h4M4 16h4M11 9h5",
+  devices: "M3 6h15v3M3 6v10h9M7 19h5M15 12h6v8h-6z",
   settings:
     "M4 8h9M17 8h3M4 16h3M11 16h9M13 8a2 2 0 1 0 4 0 2 2 0 1 0-4 0M7 16a2 2 0 1 0 4 0 2 2 0 1 0-4 0",
 };
@@ -38,6 +40,10 @@ export const Me = () => {
   const common = useTexts("common");
   const { me } = client.view;
   const open = useView();
+  const places = () =>
+    (Object.keys(icons) as (keyof typeof icons)[]).filter(
+      (view) => view !== "devices" || canSync(client),
+    );
   return (
     <Page class="me">
       <div class="stack">
@@ -58,7 +64,7 @@ export const Me = () => {
           </div>
         </header>
         <ul class="places">
-          <For each={Object.keys(icons) as (keyof typeof icons)[]}>
+          <For each={places()}>
             {(view) => (
               <li>
                 <Link view={view} subject={me.name} isCurrent={open().name === view}>

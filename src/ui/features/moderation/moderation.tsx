@@ -7,13 +7,16 @@ import {
   type Component,
   createResource,
   createSignal,
+  For,
   Match,
   type ParentProps,
   Show,
   Switch,
 } from "solid-js";
 import type { AbuseReportSelection } from "../../../app/services/abuse-reports.ts";
+import type { Evidence } from "../../../app/services/block-evidence.ts";
 import type { FriendView } from "../../../app/view/view.ts";
+import { Fold } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CopyButton } from "../../components/share.tsx";
@@ -21,7 +24,7 @@ import { findBlocked, useFriendName, useSubject } from "../../contacts/friend-na
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
-import { type NamedKey, useReportable } from "./report-links.tsx";
+import { AbuseReportProfileLink, type NamedKey, useReportable } from "./report-links.tsx";
 import "./moderation.css";
 
 /**
@@ -58,7 +61,9 @@ export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => 
 /** All that a sheet shows of a blocked nara. */
 export const BlockedSheet = (props: { readonly nara: NamedKey }) => (
   <Dialog id="blocked" title={useTexts("titles").blockedNara}>
-    <BlockButton nara={props.nara} />
+    <BlockButton nara={props.nara}>
+      <AbuseReportProfileLink nara={props.nara} />
+    </BlockButton>
     <UnsentLetter to={props.nara.key} />
   </Dialog>
 );
@@ -125,7 +130,7 @@ export const DeletedNotice = (props: { readonly friend: FriendView }) => {
 };
 
 interface ReportableItem {
-  readonly selection: AbuseReportSelection;
+  readonly selection: Exclude<AbuseReportSelection, { type: "evidence" }>;
   /** The text to quote in the form, if any. */
   readonly text?: string | undefined;
 }
@@ -172,7 +177,9 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
   const [item] = createResource<ReportableItem | undefined, NamedKey>(
     () => nara && { ...nara, snapshot: client.snapshotCount() },
     async (named, { value }) =>
-      (await findItem(named)) ?? (value && { selection: value.selection }),
+      (await findItem(named)) ??
+      (value && { selection: value.selection }) ??
+      (findBlocked(client.view, named.key) && { selection: { type: "profile" } }),
   );
   const isOnlyForwarded = client.view.postcards.carriedCards.some(
     ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
@@ -218,16 +225,19 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
   const feedback = createFeedback();
   const draft = drafts.open({ kind: "report", subject: props.nara.key });
   const [isSent, setSent] = createSignal(false);
-  const type = () => props.item.selection.type;
+  const [evidence, setEvidence] = createSignal<Evidence>();
+  const type = () => evidence()?.type ?? props.item.selection.type;
+  const selection = (): AbuseReportSelection => {
+    const chosen = evidence();
+    return chosen
+      ? { type: chosen.type === "letter" ? "letter" : "evidence", id: chosen.id }
+      : props.item.selection;
+  };
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (feedback.busy()) return;
     const comment = draft.text();
-    const request = client.request("report", [
-      props.nara,
-      props.item.selection,
-      comment?.trim() ?? "",
-    ]);
+    const request = client.request("report", [props.nara, selection(), comment?.trim() ?? ""]);
     if (setSent((await feedback.waitFor(request, texts.sending)).ok)) draft.settle(comment);
   };
   return (
@@ -244,6 +254,11 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
           <blockquote dir="auto" translate="no">
             {props.item.text}
           </blockquote>
+        </Show>
+        <Show
+          when={props.item.selection.type === "profile" && findBlocked(client.view, props.nara.key)}
+        >
+          <EvidenceChoice naraKey={props.nara.key} chosen={evidence()} onChoose={setEvidence} />
         </Show>
         <p>{texts.disclosures[type()]}</p>
         <label class="field">
@@ -262,5 +277,45 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
         <Feedback feedback={feedback} />
       </Show>
     </form>
+  );
+};
+
+/** Offers what a blocked nara wrote before the block. It is shown only after a tap. */
+const EvidenceChoice = (props: {
+  readonly naraKey: string;
+  readonly chosen: Evidence | undefined;
+  readonly onChoose: (evidence: Evidence | undefined) => void;
+}) => {
+  const { client } = usePage();
+  const texts = useTexts("moderation");
+  const dates = useTexts("dates");
+  const [found] = createResource(() => client.request("listEvidence", [props.naraKey]));
+  const items = () => (found.latest?.ok ? found.latest.value : []);
+  return (
+    <Show
+      when={items().length > 0}
+      fallback={found.latest?.ok === false && <p class="notice">{String(found.latest.error)}</p>}
+    >
+      <div class="group">
+        <Fold title={texts.evidence}>
+          <For each={[undefined, ...items()]}>
+            {(item) => (
+              <label class="evidence">
+                <input
+                  type="radio"
+                  name="evidence"
+                  checked={item === props.chosen}
+                  onChange={() => props.onChoose(item)}
+                />
+                <span>
+                  {item ? <bdi translate="no">{item.text}</bdi> : texts.onlyProfile}
+                  {item && <small>{dates.dateAndTime(item.atMs)}</small>}
+                </span>
+              </label>
+            )}
+          </For>
+        </Fold>
+      </div>
+    </Show>
   );
 };

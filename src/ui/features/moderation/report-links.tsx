@@ -15,9 +15,14 @@ export interface NamedKey {
 }
 
 export function useReportable(): (subject: AbuseReportSubject) => boolean {
-  const { keys, distantResident } = usePage();
+  const { client, keys, distantResident } = usePage();
+  const blocked = () =>
+    client.view.friends.blocked.map((nara) => ({ ...nara, publicKey: nara.key }));
   return (subject) =>
-    isReportable(subject, [keys().named(subject.name).neighbours, distantResident() ?? []].flat());
+    isReportable(
+      subject,
+      [keys().named(subject.name).neighbours, distantResident() ?? [], blocked()].flat(),
+    );
 }
 
 /** A link to the report dialog. Renders nothing for a resident, or if the server takes no reports. */

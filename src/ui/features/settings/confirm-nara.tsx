@@ -77,6 +77,7 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
     if (client.host().status === "running" && client.view.me.id === nara.id)
       setLastSignIn({ naraId: nara.id, nickname, source, restored, error });
     if (!result.ok) return;
+    if (!nara.same) flags.set("recovered", nara.isLinked === undefined);
     if (replaces === undefined) await dismissUndoNotice(previousName);
     if (source === "guest") letServerRemember(name);
     // The nara appears before the import ends, so the user may already have opened another view.

@@ -16,6 +16,7 @@ import {
   replacedName,
 } from "../../naras/replaced-nara-list.ts";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { erasureScope, useErasureText } from "./erasure-text.ts";
 
 /** How long after a replacement the list starts expanded. */
 const expandedForMs = 86_400_000;
@@ -25,7 +26,7 @@ interface ReplacedNarasProps {
   readonly onRestored?: () => void;
 }
 
-/** Lets the user restore, save or remove each replaced nara. Renders nothing if there are none. */
+/** Lets the user restore, save, remove or delete each replaced nara. Renders nothing if there are none. */
 export const ReplacedNaras = (props: ReplacedNarasProps) => {
   const { client, now } = usePage();
   const texts = useTexts("name");
@@ -56,17 +57,25 @@ const Entry = ({
 }: ReplacedNarasProps & { readonly nara: ReplacedNara }) => {
   const page = usePage();
   const texts = useTexts("name");
-  const { erased } = useViewTexts("devices");
+  const { erase, erased } = useViewTexts("devices");
+  const describeErasure = useErasureText();
   const { timeAgo } = useTexts("common");
   const feedback = createFeedback();
-  const [isConfirming, setConfirming] = createSignal(false);
+  const [action, setAction] = createSignal<"remove" | "erase">();
   const { id, summary } = nara;
   const name = replacedName(page.names, nara);
   const bringBack = async (): Promise<void> => {
     if ((await feedback.request("bringBackReplaced", [id])).ok) onRestored?.();
   };
   const remove = async (): Promise<void> => {
-    if ((await feedback.request("removeReplaced", [id])).ok) list.refresh();
+    if (feedback.busy()) return;
+    const removed = await feedback.request(
+      action() === "erase" ? "eraseReplaced" : "removeReplaced",
+      [id],
+    );
+    if (!removed.ok) return;
+    page.drafts.discardAllOf(removed.value);
+    list.refresh();
   };
   return (
     <section class="found" aria-label={name}>
@@ -91,17 +100,26 @@ const Entry = ({
         <button type="button" onClick={() => void saveBackup(page, feedback, id)}>
           {erased.save}
         </button>
-        <button type="button" onClick={() => setConfirming(true)}>
+        <button type="button" onClick={() => setAction("remove")}>
           {texts.remove}
         </button>
+        <Show when={!nara.isErased && erasureScope(page.client) !== "onlyHere"}>
+          <button type="button" onClick={() => setAction("erase")}>
+            {texts.deleteEverywhere}
+          </button>
+        </Show>
       </p>
-      <Show when={isConfirming()}>
+      <Show when={action()}>
         <Confirmation
-          warning={texts.removeWarning(name)}
-          action={erased.remove}
+          warning={
+            action() === "erase"
+              ? `${describeErasure(name)} ${erase.final}`
+              : texts.removeWarning(name)
+          }
+          action={action() === "erase" ? erase.button(name) : erased.remove}
           block="nearest"
           onConfirm={remove}
-          onCancel={() => setConfirming(false)}
+          onCancel={() => setAction(undefined)}
         />
       </Show>
       <Feedback feedback={feedback} />
@@ -110,8 +128,7 @@ const Entry = ({
 };
 
 /** Names the replaced naras, beside an action that clears the device. */
-export const ReplacedNarasWarning = () => {
-  const { signOut } = useViewTexts("devices");
+export const ReplacedNarasWarning = (props: { readonly text: string }) => {
   const page = usePage();
   const { naras, error } = fetchReplacedNaras(page.client);
   return (
@@ -125,7 +142,7 @@ export const ReplacedNarasWarning = () => {
     >
       {(detail) => (
         <p class="notice">
-          {signOut.alsoReplaced} {detail()}
+          {props.text} {detail()}
         </p>
       )}
     </Show>

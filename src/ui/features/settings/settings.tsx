@@ -29,6 +29,7 @@ import { useViewTexts } from "../../context/view-texts.ts";
 import { fetchReplacedNaras } from "../../naras/replaced-nara-list.ts";
 import { useViews } from "../../navigation/navigation.tsx";
 import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
+import { AbuseReportProfileLink } from "../moderation/report-links.tsx";
 import { NetworkSettings } from "./network-settings.tsx";
 import { ReplacedNaras } from "./replaced-naras.tsx";
 import { formatMinute, parseMinute } from "./settings-input.ts";
@@ -390,13 +391,16 @@ const BlockedNaras = () => {
                 when={!nara.isByOperator}
                 fallback={<small class="soft">{texts.byOperator}</small>}
               >
-                <button
-                  type="button"
-                  onClick={() => void feedback.request("block", [nara.key, nara.name, false])}
-                >
-                  {texts.unblock}
-                  {hiddenWords(` ${blockedName(names, nara)}`)}
-                </button>
+                <div class="buttons">
+                  <AbuseReportProfileLink nara={nara} />
+                  <button
+                    type="button"
+                    onClick={() => void feedback.request("block", [nara.key, nara.name, false])}
+                  >
+                    {texts.unblock}
+                    {hiddenWords(` ${blockedName(names, nara)}`)}
+                  </button>
+                </div>
               </Show>
             </div>
           )}

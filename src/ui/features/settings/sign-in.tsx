@@ -31,7 +31,7 @@ import {
   takeSecretFromAddress,
   type UnwrappedNara,
 } from "../devices/link-code.ts";
-import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
+import { canUsePasskeys, readPasskey } from "../devices/passkeys.ts";
 import { BackupForm } from "./backup-form.tsx";
 import { ConfirmNara, type SignInCandidate } from "./confirm-nara.tsx";
 

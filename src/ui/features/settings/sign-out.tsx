@@ -8,7 +8,12 @@ import type { ShownName } from "../../../shared/display-name.ts";
 import { saveBackup } from "../../components/backups.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
-import { canSync, countPasskeysHere, type ShownResult } from "../../connection/nara-client.ts";
+import {
+  canSync,
+  countPasskeysHere,
+  hasRecoveryLink,
+  type ShownResult,
+} from "../../connection/nara-client.ts";
 import { fetchOperatorInfo } from "../../connection/operator-info.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -16,6 +21,7 @@ import { useViewTexts } from "../../context/view-texts.ts";
 import { ShownCode } from "../devices/codes.tsx";
 import { createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { erasureScope, useErasureText } from "./erasure-text.ts";
 import { ReplacedNarasWarning } from "./replaced-naras.tsx";
 
 type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unknown";
@@ -50,12 +56,11 @@ export const SignOut = () => {
 
   const risk = (): Risk => {
     if (client.host().status !== "running") return "unknown";
-    const { sync, recoveryKeys } = client.view;
+    const { sync } = client.view;
     if (!canSync(client) || sync.state === "empty") return "onlyCopy";
     if (!isSynced()) return "unsynced";
     if (countPasskeysHere(client) > 0) return "none";
-    // `hasLink` means only that a recovery link was shown once. The user may not have saved it.
-    return recoveryKeys.hasLink ? "onlyLink" : "noWayBack";
+    return hasRecoveryLink(client) ? "onlyLink" : "noWayBack";
   };
   const [link] = createResource(
     () => risk() === "onlyLink",
@@ -88,7 +93,7 @@ export const SignOut = () => {
             </ShownCode>
           )}
         </Show>
-        <ReplacedNarasWarning />
+        <ReplacedNarasWarning text={texts.alsoReplaced} />
         <NoteLossWarning />
         <p class="buttons">
           <Show when={risk() !== "none"}>
@@ -116,19 +121,14 @@ export const DeleteNara = () => {
   const { client, names } = usePage();
   const { erase: texts } = useViewTexts("devices");
   const feedback = createFeedback();
+  const describeErasure = useErasureText();
   const [isConfirmed, setConfirmed] = createSignal(false);
   const name = (): ShownName => names.shownName(client.view.me.name);
-  const scope = () => {
-    if (client.offers("erasure")) return "everywhere";
-    if (!client.lacks("erasure")) return "unknownScope";
-    return client.lacks("mailboxes") ? "onlyHere" : "untilRestart";
-  };
+  const scope = () => erasureScope(client);
   return (
     <>
-      <p>
-        {texts[scope()](name())} {texts.others}
-      </p>
-      <ReplacedNarasWarning />
+      <p>{describeErasure(name())}</p>
+      <ReplacedNarasWarning text={texts.alsoReplaced} />
       <Show when={scope() === "everywhere"}>
         <p class="notice">{texts.final}</p>
       </Show>

@@ -1,14 +1,16 @@
-/** The form that replaces the current nara with a new one. The old one stays (replaced-naras.tsx). */
+/** The form that replaces the current nara with a new one. The old one stays (replaced-naras.tsx), or is deleted. */
 
 import { createSignal, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import { TextField } from "../../components/controls.tsx";
+import { TextField, Toggle } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { useViews } from "../../navigation/navigation.tsx";
 import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { erasureScope, useErasureText } from "./erasure-text.ts";
 import { nameError } from "./settings-input.ts";
 
 /**
@@ -16,7 +18,7 @@ import { nameError } from "./settings-input.ts";
  * preview. The appearance, the personality and the key derive from the name, so all of them change.
  */
 export const StartOver = () => {
-  const { client, drafts, flags } = usePage();
+  const { client, drafts, flags, names } = usePage();
   const { open } = useViews();
   const texts = useTexts("name");
   const draft = drafts.open({ kind: "name" });
@@ -24,6 +26,10 @@ export const StartOver = () => {
   const [error, setError] = createSignal<string>();
   const [next, setNext] = createSignal<CommandResults["previewRename"]>();
   const feedback = createFeedback();
+  const { erase } = useViewTexts("devices");
+  const describeErasure = useErasureText();
+  const [erases, setErases] = createSignal(false);
+  const oldName = () => names.shownName(client.view.me.name);
   const edit = (typed: string): void => {
     draft.set(typed || undefined);
     setError(undefined);
@@ -39,9 +45,12 @@ export const StartOver = () => {
     // Make the home page play the birth animation for the new nara.
     flags.set("birth-shown", false);
     // The draft belongs to the old nara, and is out of reach afterwards.
-    const chosen = name();
+    const [chosen, isErased, oldKey] = [name(), erases(), client.view.me.publicKey];
     draft.set(undefined);
-    if ((await feedback.request("rename", [chosen])).ok) return open("home");
+    if ((await feedback.request(isErased ? "renameAndErase" : "rename", [chosen])).ok) {
+      if (isErased) drafts.discardAllOf(oldKey);
+      return open("home");
+    }
     draft.set(chosen);
     flags.set("birth-shown", true);
   };
@@ -62,9 +71,22 @@ export const StartOver = () => {
         {(after) => (
           <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: "nearest" }))}>
             <Creature appearance={after()} />
-            <p>{texts.undoHint}</p>
+            <p>{texts.comesAlong}</p>
+            <Toggle label={erase.button(oldName())} isOn={erases()} onChange={setErases} />
+            <Show
+              when={erases()}
+              fallback={
+                <>
+                  <p>{texts.undoHint}</p>
+                  <FriendsStayWarning />
+                </>
+              }
+            >
+              <p class="notice" role="alert">
+                {describeErasure(oldName())} {erasureScope(client) === "everywhere" && erase.final}
+              </p>
+            </Show>
             <NoteLossWarning />
-            <FriendsStayWarning />
             <button
               type="button"
               class="danger"
