@@ -4,11 +4,11 @@
  * recovery cookie. Its id is the hash of that key.
  *
  * Invariants:
- * 1. An order is never changed or deleted. A device that signs in again takes a new key.
+ * 1. An order that the server has is never changed or deleted. A device that signs in again takes a new key.
  * 2. An order counts once the server has it. A device uploads only after it has pulled, and the server
  *    serves one device at a time. So of two devices that sign each other out, the first stays.
- * 3. In case two uploads cross all the same, an order ranks after all orders that its device knew, and is
- *    void if an earlier one has signed that device out.
+ * 3. In case two uploads cross all the same, an order ranks after all that the server had before it, and
+ *    is void if an earlier one has signed that device out.
  */
 import * as v from "valibot";
 import { validItemsOf, wholeNumber } from "../../nara/base/schemas.ts";
@@ -67,11 +67,30 @@ export function isSignedOutIn(records: readonly DataRecord[], id: string | undef
   return id !== undefined && signedOutBy(v.parse(validItemsOf(orderSchema), values)).has(id);
 }
 
+export const orderKeyOf = ({ device, by }: Omit<SignOutOrder, "rank">): string =>
+  recordKey(signOutOrders, `${device} ${by}`);
+
 export function orderSignOut(
   userData: UserData,
   transaction: Transaction,
   order: Omit<SignOutOrder, "rank">,
 ): void {
-  const rank = Math.max(0, ...listOrders(userData).map((known) => known.rank)) + 1;
-  transaction.set(signOutOrders, `${order.device} ${order.by}`, { ...order, rank });
+  const id = splitKey(orderKeyOf(order))[1];
+  if (userData.get(signOutOrders, id) === undefined)
+    transaction.set(signOutOrders, id, { ...order, rank: topRank(listOrders(userData)) + 1 });
 }
+
+/** Moves this device's orders that the server lacks behind those that it has got meanwhile. */
+export function rerankOrders(
+  userData: UserData,
+  transaction: Transaction,
+  isUploaded: (key: string) => boolean,
+): void {
+  const rank = topRank(listOrders(userData).filter((order) => isUploaded(orderKeyOf(order))));
+  for (const [id, order] of userData.entries(signOutOrders))
+    if (order.by === ownDeviceId(userData) && !isUploaded(orderKeyOf(order)) && order.rank <= rank)
+      transaction.set(signOutOrders, id, { ...order, rank: rank + 1 });
+}
+
+const topRank = (orders: readonly SignOutOrder[]): number =>
+  Math.max(0, ...orders.map(({ rank }) => rank));

@@ -25,7 +25,7 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { TextCipher } from "../base/ciphers.ts";
 import { type ApiError, isUnreadable, type ServerApi } from "../base/server-api.ts";
-import { isSignedOutIn, listOrderKeys, ownDeviceId } from "./devices.ts";
+import { isSignedOutIn, listOrderKeys, ownDeviceId, rerankOrders } from "./devices.ts";
 import {
   collection,
   type DataRecord,
@@ -194,7 +194,9 @@ export function createReplication(deps: ReplicationDeps) {
         : await addGap(id, "some of its records are invalid");
       if (!added.ok) return added;
     }
-    return ok(undefined);
+    const isUploaded = (key: string): boolean => uploaded.has(key);
+    const ranked = await userData.update((changes) => rerankOrders(userData, changes, isUploaded));
+    return ranked.ok ? ranked : err("storage");
   };
 
   const pull = async (): Promise<SyncResult> => {
@@ -320,6 +322,7 @@ export function createReplication(deps: ReplicationDeps) {
       return isDeleted ? ok(undefined) : upload(kept, [...listedIds]);
     },
     hasPending: () => pending.size > 0,
+    isPending: (key: string) => pending.has(key),
   };
 }
 

@@ -53,7 +53,7 @@ export const recoveryOffer = {
   decline: "No thanks",
   lostDevice: {
     question: "Did you lose the device you used before?",
-    yes: "Yes, sign it out",
+    yes: "Yes, show my devices",
     no: "No",
   },
 };

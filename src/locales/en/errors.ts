@@ -150,6 +150,10 @@ export const errors = {
     `A neighbour is already called ${name}. Choose another name.`,
   "hidden-name": ({ name }: { name: string }) =>
     `Websites only show naras with generated names, so no one would see ${name}.`,
+  "replaced-signed-out":
+    "This device has been signed out of that nara, so it can't delete it. You can still remove it from this device.",
+  "name-used-before": ({ name }: { name: string }) =>
+    `You've already had a nara called ${name}, and it can't come back this way. Choose another name.`,
   "unknown-device": "That device is no longer in your list.",
   "change-pending":
     "The connection was lost before the server confirmed this. Keep this page open, and it will be finished when the connection is back.",

@@ -45,7 +45,7 @@ export const recoveryOffer: typeof english.recoveryOffer = {
   reason: "Asegúrate de poder recuperar a tu nara si pierdes este dispositivo.",
   lostDevice: {
     question: "¿Has perdido el dispositivo que usabas antes?",
-    yes: "Sí, cerrar su sesión",
+    yes: "Sí, ver mis dispositivos",
     no: "No",
   },
   setUp: "Configurar la recuperación",

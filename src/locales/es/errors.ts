@@ -128,6 +128,10 @@ export const errors: typeof english.errors = {
   "name-taken": ({ name }) => `Ya hay un vecino que se llama ${name}. Elige otro nombre.`,
   "hidden-name": ({ name }) =>
     `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,
+  "replaced-signed-out":
+    "La sesión de ese nara se cerró en este dispositivo, así que no puede eliminarlo. Sí puedes quitarlo de aquí.",
+  "name-used-before": ({ name }) =>
+    `Ya tuviste un nara llamado ${name}, y no puede volver de esta forma. Elige otro nombre.`,
   "unknown-device": "Ese dispositivo ya no está en tu lista.",
   "change-pending":
     "La conexión se perdió antes de que el servidor lo confirmara. Deja esta página abierta: se completará cuando vuelva la conexión.",

@@ -102,12 +102,16 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
    * Returns the identity that a rename would produce. A neighbour's name is rejected, because other
    * naras have already bound that name to the neighbour's key.
    */
-  const resolveRename = (input: string) => {
+  const resolveRename = async (input: string) => {
     const current = runner.identity();
     if (!current.ok) return current;
     const next = renamedIdentity(current.value, input.trim());
     if (!next.ok) return next;
     const { name, id } = next.value;
+    for (const ended of [await store.isErased(next.value), await store.isSignedOut(next.value)]) {
+      if (!ended.ok) return ended;
+      if (ended.value) return err({ code: "name-used-before", name });
+    }
     const nara = runner.nara();
     const neighbours = nara.ok ? nara.value.view().neighbours : [];
     return neighbours.some((neighbour) => neighbour.name === name && neighbour.id !== id)
@@ -197,7 +201,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   };
 
   const rename = async (name: string, erasesCurrent: boolean) => {
-    const [current, next] = [runner.identity(), resolveRename(name)];
+    const [current, next] = [runner.identity(), await resolveRename(name)];
     if (!current.ok) return current;
     if (!next.ok) return next;
     const copied = await copyForRename(deps, current.value, next.value);
@@ -226,8 +230,8 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   return {
     ...createCommonCommands(runner, deps),
     /** Describes how the nara would look under a new name, without changing anything. */
-    previewRename: queued([shortText], (name: string) => {
-      const next = resolveRename(name);
+    previewRename: queued([shortText], async (name: string) => {
+      const next = await resolveRename(name);
       return next.ok ? ok(describeSoul(next.value)) : next;
     }),
     /** Replaces the nara with a new nara, which has the new name and therefore a new key. */

@@ -515,3 +515,19 @@ test("another device can unwrap a soul only with the right code", async () => {
     value: { soul: zorroSoul, name: "zorro", same: false },
   });
 });
+
+test("starting over brings back neither a deleted nara nor one that has signed this device out", async () => {
+  const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
+  const page = await openPage(host);
+  await runCommand(host, page, "rename", ["diego"]);
+  expect(await runCommand(host, page, "renameAndErase", ["fox"])).toEqual(okResult);
+  expect(await replacedNames(host, page)).toEqual(["zorro"]);
+  const refusal = (name: string) => err({ code: "name-used-before", name });
+  expect(await runCommand(host, page, "renameAndErase", ["diego"])).toEqual(refusal("diego"));
+
+  host.naras.running()[0]!.signOutElsewhere();
+  await host.pass(10_000);
+  expect(stateOf(page)?.status).toBe("no-nara");
+  expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(okResult);
+  expect(await runCommand(host, page, "rename", ["fox"])).toEqual(refusal("fox"));
+});

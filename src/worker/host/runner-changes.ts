@@ -68,7 +68,7 @@ type ChangeError =
   | PlazaUrlError
   | CommandError
   | Failure<"storage-unreadable" | "stored-meanwhile" | "sign-out-offline" | "sign-out-failed">
-  | Failure<"erase-offline" | "erase-quota" | "erase-unconfirmed">
+  | Failure<"erase-offline" | "erase-quota" | "erase-unconfirmed" | "replaced-signed-out">
   | { readonly code: "erase-blocked"; readonly contact: string | undefined }
   | {
       readonly code: "close-other-tab" | "name-taken" | "hidden-name" | "erase-replaced-failed";
@@ -88,7 +88,10 @@ export async function changeIdentity(
   if (isTransient(old) || old.status === "elsewhere") return err(noNaraError(old));
   const current = "identity" in old ? old.identity : undefined;
   const isSame = current !== undefined && isSameIdentity(next, current);
-  if (isSame && old.status === "running" && settings === undefined) return ok(undefined);
+  // A nara without a connection may have been signed out, which a sign-in must override.
+  const isCurrent =
+    old.status === "running" && !(isSignIn && awaitsConnection(old.nara.serverState()));
+  if (isSame && isCurrent && settings === undefined) return ok(undefined);
   // Another tab may have stored a soul in the meantime.
   if (current === undefined && (await hasValidSoul(context.store))) {
     await machine.send({ type: "load" });

@@ -34,6 +34,7 @@ export async function handleErasure(context: RunnerContext, old: Claim): Promise
 /** Deletes a nara that another device has signed out here. It says no chau, because it lives on there. */
 export async function handleSignOut(context: RunnerContext, old: Claim): Promise<void> {
   await suspend(context, "silent");
+  await context.store.markSignedOut(old.identity);
   const isCleared = await clearExceptReplaced(context, old.identity);
   // A cookie that stays is harmless, because the server no longer has its soul.
   await waitAtMost(context.clock, noticeTimeoutMs, context.cookie.remove());
@@ -52,7 +53,8 @@ export async function erase(context: RunnerContext, old: Running): Promise<Chang
     for (const soul of souls.value) {
       const identity = identityOf(soul);
       const result = identity.ok && (await eraseReplaced(context, identity.value, soul.settings));
-      if (result && !result.ok) return result;
+      // A nara that has signed this device out is no longer this user's to delete.
+      if (result && !result.ok && result.error.code !== "replaced-signed-out") return result;
     }
     return ok(undefined);
   });
@@ -74,6 +76,7 @@ export async function eraseReplaced(
   if (isCurrent || (wasErased.ok && wasErased.value)) return ok(undefined);
   const erased = await naraFactory.erase?.(identity, startSettingsOf(context, { settings }));
   if (erased?.ok) await context.store.markErased(identity);
+  else if (erased?.error === "signed-out") return err({ code: "replaced-signed-out" });
   else if (erased !== undefined && erased.error !== "unsupported")
     return err({ code: "erase-replaced-failed", name: identity.name });
   return ok(undefined);

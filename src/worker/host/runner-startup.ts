@@ -1,7 +1,7 @@
 /**
  * The steps by which the nara runner gets from the browser's storage to a running nara. Each step is
  * the work of one state (runner-states.ts), and returns its outcome as an event. The steps up to
- * `load` need the runtime (host-runtime.ts) only to restore a nara from its cookie.
+ * `load` do not need the runtime (host-runtime.ts).
  */
 
 import type { Clock, Log, Random } from "../../nara/base/ports.ts";
@@ -68,13 +68,10 @@ export async function recover(
 
 /** Loads the stored identity. If there is none, stores the restored identity or a new one. */
 export async function load(
-  deps: NaraRunnerDeps,
+  { store, mint }: NaraRunnerDeps,
   { restored }: StateOf<"loading">,
 ): Promise<RunnerEvent> {
-  const { store, mint } = deps;
   if (restored !== undefined) {
-    const { naraFactory, resumeDevice } = await deps.loadRuntime();
-    await resumeDevice({ ...deps, naraFactory }, restored);
     const written = await store.writeIfNone(namedSoulOf(restored));
     if (!written.ok) return { type: "unreadable", error: written.error };
   }
@@ -87,10 +84,14 @@ export async function load(
 /** Tries to become the only host that runs the nara. */
 export async function claim(
   deps: NaraRunnerDeps,
-  { identity, continuation }: StateOf<"locking">,
+  { identity, continuation, restored }: StateOf<"locking">,
   machine: RunnerMachine,
 ): Promise<RunnerEvent> {
   const lock = await lockOf(deps, identity);
+  if (restored?.id === identity.id) {
+    const { naraFactory, resumeDevice } = await deps.loadRuntime();
+    await resumeDevice({ ...deps, naraFactory }, restored);
+  }
   return (await machine.tryLock(lock))
     ? { type: "run", identity, lock, continuation }
     : { type: "lock-busy", lock };

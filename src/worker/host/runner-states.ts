@@ -119,7 +119,7 @@ export type RunnerState =
   | State<"no-nara", NoSoul>
   | State<"soul-unreadable", { stored: string; error: StoredSoulError }>
   | State<"loading", Load>
-  | State<"locking", { identity: Identity } & Launch>
+  | State<"locking", { identity: Identity } & Launch & Pick<Load, "restored">>
   | State<"elsewhere", Claim>
   | State<"preparing", Claim & Launch>
   | State<"launching", Claim & Launch & Prepared>
@@ -179,7 +179,12 @@ export function nextState(state: RunnerState, event: RunnerEvent): RunnerState {
     case "identified": {
       if (!isIn(state, "loading")) return state;
       const continuation = state.copy?.naraId === event.identity.id ? state.copy : undefined;
-      return { status: "locking", identity: event.identity, continuation };
+      return {
+        status: "locking",
+        identity: event.identity,
+        continuation,
+        restored: state.restored,
+      };
     }
     case "lock-busy":
       if (!isIn(state, "locking")) return state;

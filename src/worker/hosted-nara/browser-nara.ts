@@ -25,7 +25,8 @@ import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
 import { gateService } from "../../app/services/gate.ts";
 import { naraCacheService } from "../../app/services/nara-cache.ts";
-import { userDataService } from "../../app/user-data/user-data.ts";
+import { checkDevice, deviceSyncService } from "../../app/services/user-data/device-sync.ts";
+import { createUserData, userDataService } from "../../app/user-data/user-data.ts";
 import { pageNeighboursService } from "../../app/view/page-neighbours.ts";
 import { watchTrace } from "../../app/view/trace-view.ts";
 import { residentNews } from "../../locales/en/resident-news.ts";
@@ -58,6 +59,8 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
   const { crypto, ...shared } = await preparePorts(deps);
   const machine = createBrowserMachine(globalThis);
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
+  const publicKeyOf = ({ soul }: Identity): string =>
+    encodeBase64(crypto.keyPair(soul.seed).publicKey);
   /** Creates the tunnel of a nara that does not join the plaza. */
   const connectAside = (identity: Identity, { plazaUrl, relayUrl }: StartSettings) =>
     connectToServer({
@@ -69,7 +72,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       ...shared,
     });
   return {
-    publicKeyOf: ({ soul }) => encodeBase64(crypto.keyPair(soul.seed).publicKey),
+    publicKeyOf,
     create(identity, settings, { onErased, replaceName, ...continuation }) {
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { relayUrl, invitedBy } = settings;
@@ -150,6 +153,8 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       };
       const { server = noServer } = connection;
       const erase: HostedNara["erase"] = async () => {
+        if (!(await nara.runtime.apiOf(deviceSyncService).isCleared()))
+          return nara.stopWithoutChau().then(() => err("unavailable"));
         // Say chau first, because the server's broker drops all messages from an erased nara.
         await waitAtMost(shared.clock, maxWaitForChauMs, nara.stop());
         const response = await server.request("nara.erase", {});
@@ -183,7 +188,14 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         mesh.isErased() || (mesh.nameRefusal() === "taken" && mesh.ownedName() === undefined);
       mesh.onChange(() => isGone() && mesh.stop());
       mesh.reconnectNow();
-      const response = await server.request("nara.erase", {});
+      const userData = createUserData({
+        device: values,
+        publicKey: publicKeyOf(identity),
+        clock: shared.clock,
+        warn() {},
+      });
+      const checked = await checkDevice(identity, { userData, server, random: shared.random });
+      const response = checked.ok ? await server.request("nara.erase", {}) : checked;
       const result = isGone() ? ok(undefined) : response;
       mesh.stop();
       return result;

@@ -94,7 +94,10 @@ export interface NaraFactory {
     options: HandoverOptions & { onErased(): void },
   ): Handover;
   /** Like `HostedNara.erase`, for a nara that is not running. Absent for a website's guests. */
-  erase?(identity: Identity, settings: StartSettings): Promise<Result<unknown, ApiError>>;
+  erase?(
+    identity: Identity,
+    settings: StartSettings,
+  ): Promise<Result<unknown, ApiError | "storage" | "signed-out">>;
 }
 
 /** The stored settings, resolved for this device and for the page's server. */

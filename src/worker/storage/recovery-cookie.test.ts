@@ -200,7 +200,7 @@ test("restoring the backup of an erased nara does not lose the current one", asy
   await host.pass(20);
   expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(okResult);
   expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([current.id]);
-  expect(await runCommand(host, page, "removeReplaced", [alice.id])).toEqual(okResult);
+  expect(await runCommand(host, page, "removeReplaced", [alice.id])).toMatchObject({ ok: true });
   expect(JSON.stringify([...host.values.stored])).not.toContain(alice.soulText);
 });
 

@@ -44,6 +44,11 @@ export const settingsKey = "settings";
  * tombstone prevents this device from uploading the nara again after that.
  */
 const tombstoneKeyOf = ({ id }: Identity): string => `erased ${id}`;
+/**
+ * A rename derives the new key from the old one, so a replaced nara could bring back a nara that has
+ * signed this device out. A mark with this prefix prevents that.
+ */
+const signedOutPrefix = "signed out ";
 /** The maximum length of an unreadable value that is shown to the user. */
 const maxShownCharacters = 4096;
 
@@ -67,6 +72,8 @@ export interface SoulStore {
   /** Returns whether this device has a tombstone for the nara. */
   isErased(identity: Identity): Promise<StoreResult<boolean>>;
   markErased(identity: Identity): Promise<void>;
+  isSignedOut(identity: Identity): Promise<StoreResult<boolean>>;
+  markSignedOut(identity: Identity): Promise<void>;
   /** Returns the settings, with defaults for those that are missing or invalid. */
   readSettings(): Promise<StoreResult<Settings>>;
   writeSettings(next: Settings): Promise<void>;
@@ -100,14 +107,21 @@ export function createSoulStore(storage: HostStorage): SoulStore {
     isErased: (identity: Identity) =>
       asResult(storage.get(tombstoneKeyOf(identity)).then((stored) => stored !== undefined)),
     markErased: (identity: Identity): Promise<void> => storage.set(tombstoneKeyOf(identity), true),
+    isSignedOut: ({ id }: Identity) =>
+      asResult(storage.get(signedOutPrefix + id).then((stored) => stored !== undefined)),
+    markSignedOut: ({ id }: Identity): Promise<void> => storage.set(signedOutPrefix + id, true),
     readSettings: () => asResult(storage.get(settingsKey).then(parseSettings)),
     writeSettings: (next: Settings): Promise<void> => storage.set(settingsKey, next),
   };
 }
 
-/** Returns the keys that replaced naras need beside their user data. */
-export const keysOfReplaced = (identities: readonly Identity[]): string[] =>
-  identities.flatMap((identity) => [formatKey, replacedSoulsKey, tombstoneKeyOf(identity)]);
+/** Returns whether replaced naras need a key beside their user data. */
+export const isKeyOfReplaced = (key: string, identities: readonly Identity[]): boolean =>
+  identities.some(
+    (identity) =>
+      [formatKey, replacedSoulsKey, tombstoneKeyOf(identity)].includes(key) ||
+      key.startsWith(signedOutPrefix),
+  );
 
 function readSoul(stored: unknown): StoredSoul {
   if (stored === undefined) return { status: "none" };

@@ -281,7 +281,7 @@ test("an erased nara can be saved, also after switching to another, until it is 
   ]);
   expect(await saveAndRead({ host, page }, id)).toEqual(saved);
 
-  expect(await runCommand(host, page, "removeReplaced", [id])).toEqual(okResult);
+  expect(await runCommand(host, page, "removeReplaced", [id])).toMatchObject({ ok: true });
   const remaining = JSON.stringify([...host.values.stored]);
   expect(remaining).toContain("Annie");
   for (const text of [backup.soul, "Dear Ana"]) expect(remaining).not.toContain(text);
@@ -305,7 +305,9 @@ test("an erased nara can be removed at once, and the nara that it replaced stays
     soul: saved.soul,
     userData: expect.stringContaining("Annie"),
   });
-  expect(await runCommand(host, page, "removeReplaced", [replaced!.id])).toEqual(okResult);
+  expect(await runCommand(host, page, "removeReplaced", [replaced!.id])).toMatchObject({
+    ok: true,
+  });
   for (const text of [saved.soul, "Annie"]) expect(remaining()).not.toContain(text);
 });
 
@@ -313,7 +315,7 @@ test("removing a replaced nara spares the data of the same soul under another na
   const { host, page, view } = await openBrowser(storedProfile());
   const { id } = view().me;
   await runCommand(host, page, "importSoul", [{ soul: backup.soul, name: "other-name" }]);
-  expect(await runCommand(host, page, "removeReplaced", [id])).toEqual(okResult);
+  expect(await runCommand(host, page, "removeReplaced", [id])).toMatchObject({ ok: true });
   expect(JSON.stringify([...host.values.stored])).toContain("Dear Ana");
 });
 

@@ -18,7 +18,7 @@ import type { Clock, Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, identityOf } from "../../nara/identity/identity.ts";
 import type { RestoredIdentity } from "./recovery-cookie.ts";
-import { keysOfReplaced, namedSoulOf, type SoulStore } from "./soul-store.ts";
+import { isKeyOfReplaced, namedSoulOf, type SoulStore } from "./soul-store.ts";
 import type { HostStorage } from "./storage.ts";
 
 export interface StoredUserDataDeps {
@@ -142,10 +142,9 @@ export async function clearExceptReplaced(
   const souls = await store.readReplaced();
   if (!souls.ok) return false;
   const replaced = souls.value.map(identityOf).flatMap((found) => (found.ok ? [found.value] : []));
-  const keys = keysOfReplaced(replaced);
   const prefixes = replaced.map((identity) => devicePrefixOf(naraFactory.publicKeyOf(identity)));
   return storage.clear(
-    (key) => keys.includes(key) || prefixes.some((prefix) => key.startsWith(prefix)),
+    (key) => isKeyOfReplaced(key, replaced) || prefixes.some((prefix) => key.startsWith(prefix)),
   );
 }
 

@@ -38,6 +38,7 @@ export interface FakeNara {
   openOnOtherDevice(): void;
   /** Simulates an erasure by another device or by the operator. */
   eraseElsewhere(): void;
+  signOutElsewhere(): void;
   /** The simulated server, which tests may modify. */
   readonly server: { state: ReturnType<ServerApi["state"]>; error?: ApiError };
   /** Makes every later `stop` hang forever. */
@@ -104,7 +105,7 @@ const fakeCommands = (identity: Identity) => ({
 function createFakeNara(
   identity: Identity,
   first: StartSettings,
-  { earlierLife, onReplaced, onErased }: Parameters<NaraFactory["create"]>[2],
+  { earlierLife, onReplaced, onErased, onSignedOut }: Parameters<NaraFactory["create"]>[2],
 ): FakeNara {
   const calls: string[] = [];
   const traceListeners = createListeners<TraceBatch>();
@@ -180,6 +181,7 @@ function createFakeNara(
     ledgerAfterImports: () => Promise.all(imports).then(() => memories),
     life: hosted.life,
     openOnOtherDevice: () => onReplaced?.(),
+    signOutElsewhere: () => onSignedOut?.(),
     eraseElsewhere: () => onErased?.(),
     server,
     isRunning: () => calls.at(-1) === "start",

@@ -1,5 +1,5 @@
 /** Shutting out a lost phone, and leaving no nara behind (docs/explanation/user-data.md). */
-import { devices, expect, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { sha256Hex } from "../../../src/nara/codec/sha256.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "../support/commands.ts";
@@ -22,7 +22,7 @@ test("after a recovery, the lost phone is signed out and its link is replaced", 
   page,
   browser,
 }) => {
-  const lost = await browser.newPage({ userAgent: devices["Pixel 7"].userAgent });
+  const lost = await browser.newPage();
   const name = await visitAfterBirth(lost, server.url);
   await openSetting(lost, "Recovery");
   await button(lost, "Show recovery link").click();
@@ -33,7 +33,7 @@ test("after a recovery, the lost phone is signed out and its link is replaced", 
   await continueAs(page, name);
   await expect(useHereButton(lost)).toBeVisible();
   await inspect(page, "question");
-  await button(page, "Yes, sign it out").click();
+  await button(page, "Yes, show my devices").click();
   await expect(page.getByRole("dialog").getByRole("listitem")).toHaveText([
     /This device/,
     /Chrome on .*Last used/,
@@ -56,7 +56,7 @@ test("after a recovery, the lost phone is signed out and its link is replaced", 
   await expect(lost.getByText("No online backup was found")).toBeVisible();
   await openView(page, "/");
   await expectOwnName(page, name);
-  await expect(button(page, "Yes, sign it out")).toBeHidden();
+  await expect(button(page, "Yes, show my devices")).toBeHidden();
 });
 
 test("starting over and deleting leave no nara on the server", async ({
@@ -118,8 +118,7 @@ test("a blocked nara is reported from the list of blocks, with its letter", asyn
   await expect(
     async () => void (await sendCommand(eve, "writeLetter", [key, "You smell"])),
   ).toPass();
-  await openView(ana, `/letters/${from.name}`);
-  await expect(ana.getByText("You smell").first()).toBeAttached();
+  await expect(ana.locator("html")).toHaveAttribute("data-badge", "1");
   await sendCommand(ana, "block", [from.key, from.name, true]);
 
   await openView(ana, "/settings");

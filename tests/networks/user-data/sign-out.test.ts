@@ -7,7 +7,7 @@ import { wrappedSouls } from "../../../src/app/services/user-data/device-sync.ts
 import { derivedKeyOf } from "../../../src/app/services/user-data/recovery-keys.ts";
 import { ownDeviceId } from "../../../src/app/user-data/devices.ts";
 import { userDataService } from "../../../src/app/user-data/user-data.ts";
-import { ok } from "../../../src/nara/base/result.ts";
+import { err, ok } from "../../../src/nara/base/result.ts";
 import { sha256Hex } from "../../../src/nara/codec/sha256.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { readWrappedSoul } from "../../../src/server/api/sync.ts";
@@ -85,6 +85,18 @@ test.for(["with", "without"])(
     ]);
   },
 );
+
+test("a signed-out device whose first pulls fail does not take the nara over", async () => {
+  const { phone, laptop, ids, done, open, server } = await setUp();
+  await done(laptop.nara()!.signOutDevice(ids.get(phone)!));
+  const { handle } = server.api;
+  let failures = 2;
+  vi.spyOn(server.api, "handle").mockImplementation(async (caller, method, params) =>
+    method === "sync.read" && failures-- > 0 ? err("unavailable") : handle(caller, method, params),
+  );
+  await open(phone, 60);
+  expect([await isErased(phone), laptop.runner.state().status]).toEqual([true, "running"]);
+});
 
 test("a device's notifications end when it is signed out, and only its own", async () => {
   const subscribed = new Set<string>();
@@ -243,7 +255,21 @@ test("in any order, a signed-out device gets no later letter, others lose nothin
     },
   );
   const cut = "sign out and lose the connection";
-  const examples = [mutual(cut, "sign out"), mutual(cut, cut), mutual("sign out", "sign out")];
+  const late: Step[] = [
+    { action: "link", device: 0, target: 0, seconds: 10 },
+    { action: "open", device: 1, target: 0, seconds: 10 },
+    { action: cut, device: 1, target: 2, seconds: 1 },
+    { action: "open", device: 2, target: 0, seconds: 10 },
+    { action: "sign out", device: 2, target: 0, seconds: 10 },
+    { action: "online", device: 1, target: 0, seconds: 10 },
+    { action: "open", device: 1, target: 0, seconds: 10 },
+  ];
+  const examples = [
+    late,
+    mutual(cut, "sign out"),
+    mutual(cut, cut),
+    mutual("sign out", "sign out"),
+  ];
   await fc.assert(property, {
     numRuns: 12,
     endOnFailure: true,

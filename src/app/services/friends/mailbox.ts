@@ -273,7 +273,7 @@ export function createMailReceiver(nara: FriendsContext, deps: MailReceiverDeps)
     fetch: fetching.run,
     /** Processes directly delivered mail. Resolves to false if it cannot be processed now. */
     receiveDirect: async (sealed: string): Promise<boolean> =>
-      (await sync.mayContinue()) &&
+      (await sync.isCleared()) &&
       guard.attempt("direct", () => receive(sealed, msOf(nara.clock.nowNs()))).finally(acknowledge),
     stop(): void {
       fetching.stop();

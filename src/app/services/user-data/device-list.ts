@@ -16,6 +16,7 @@ import {
   deviceKeyName,
   devices,
   findSignedOut,
+  orderKeyOf,
   orderSignOut,
   ownDeviceId,
   signOutOrders,
@@ -30,6 +31,8 @@ export interface DeviceView extends DeviceKind {
   readonly id: string;
   readonly lastUsedAtMs: number;
   readonly isThis: boolean;
+  /** True if the user has signed it out, but the server has not confirmed that yet. */
+  readonly isLeaving: boolean;
 }
 
 /** How exact the last use is. Each change is an upload. */
@@ -52,11 +55,12 @@ export const deviceListService = builtInService({
       const key = userData.local.get(deviceKeyName) ?? bytesToHex(nara.random.bytes(32));
       if (!userData.local.has(deviceKeyName)) transaction.setLocal(deviceKeyName, key);
       const id = sha256Hex(key);
-      const listedAtMs = userData.get(devices, id)?.lastUsedAtMs ?? 0;
+      const { lastUsedAtMs: listedAtMs = 0, pushEndpoint } = userData.get(devices, id) ?? {};
       transaction.set(devices, id, {
         ...ports.deviceKind,
         lastUsedAtMs: Math.abs(nowMs() - listedAtMs) < lastUseStepMs ? listedAtMs : nowMs(),
-        pushEndpoint: notifications.views.notifications().endpoint,
+        // An installed iOS app gets a copy of Safari's cookie, so the two share this record.
+        pushEndpoint: notifications.views.notifications().endpoint ?? pushEndpoint,
       });
       return key;
     };
@@ -65,11 +69,13 @@ export const deviceListService = builtInService({
         void userData.update((transaction) => void list(transaction));
     };
 
-    /** A signed-out device's record stays until its notifications have ended. */
+    /** A signed-out device's record stays until the server has the order, and has ended its notifications. */
     const endingNotifications = createBackgroundTask(nara, async () => {
       for (const id of findSignedOut(userData)) {
         const device = userData.get(devices, id);
         if (device === undefined) continue;
+        if (sync.isPending(orderKeyOf({ device: id, by: ownDeviceId(userData) ?? "" })))
+          return false;
         const unsubscribe = device.pushEndpoint === undefined ? [] : [device.pushEndpoint];
         const ended = await ports.server.request("push.update", { unsubscribe });
         if (!ended.ok && ended.error !== "unsupported") return false;
@@ -96,11 +102,19 @@ export const deviceListService = builtInService({
       const [ownId = "", signedOut] = [ownDeviceId(userData), findSignedOut(userData)];
       const others = userData
         .entries(devices)
-        .filter(([id]) => id !== ownId && !signedOut.has(id))
-        .map(([id, { pushEndpoint: _, ...device }]) => ({ ...device, id, isThis: false }))
+        .filter(([id]) => id !== ownId)
+        .map(([id, { pushEndpoint: _, ...device }]) => ({
+          ...device,
+          id,
+          isThis: false,
+          isLeaving: signedOut.has(id),
+        }))
         .sort((a, b) => b.lastUsedAtMs - a.lastUsedAtMs);
       const lastUsedAtMs = userData.get(devices, ownId)?.lastUsedAtMs ?? 0;
-      return [{ ...ports.deviceKind, id: ownId, lastUsedAtMs, isThis: true }, ...others];
+      return [
+        { ...ports.deviceKind, id: ownId, lastUsedAtMs, isThis: true, isLeaving: false },
+        ...others,
+      ];
     };
 
     sync.onPulled(() => {

@@ -11,9 +11,10 @@ import pLimit from "p-limit";
 import * as v from "valibot";
 import { createListeners } from "../../../nara/base/listeners.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import type { Cancel } from "../../../nara/base/ports.ts";
+import type { Cancel, Random } from "../../../nara/base/ports.ts";
 import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
+import type { Identity } from "../../../nara/identity/identity.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
 import { type ApiOf, builtInService } from "../../../nara/runtime/service.ts";
@@ -22,7 +23,11 @@ import { appPorts } from "../../base/app-ports.ts";
 import { createTextCipher } from "../../base/ciphers.ts";
 import { ownDeviceId } from "../../user-data/devices.ts";
 import { collection, syncSetting } from "../../user-data/records.ts";
-import { createReplication, type SyncResult } from "../../user-data/replication.ts";
+import {
+  createReplication,
+  type ReplicationDeps,
+  type SyncResult,
+} from "../../user-data/replication.ts";
 import { type Transaction, userDataService } from "../../user-data/user-data.ts";
 
 /**
@@ -97,8 +102,8 @@ const intervalMs = 300_000;
 const gapIntervalMs = 30_000;
 /** How long shutdown waits for the last changes to be uploaded. */
 const flushTimeoutMs = 2000;
-/** How long a device that may have been signed out waits for a connection, and then for the pull. */
-const checkTimeoutsMs = { connection: 10_000, pull: 50_000 };
+/** How long a device that may have been signed out waits for the plaza: while pulls fail, and then while they are slow. */
+const checkTimeoutsMs = { failing: 10_000, slow: 50_000 };
 
 export type Sync = ApiOf<typeof deviceSyncService>;
 
@@ -107,7 +112,7 @@ export const deviceSyncService = builtInService({
   needs: { userData: userDataService, ports: appPorts },
   setup(nara, { userData, ports }) {
     const { server } = ports;
-    const cipher = createTextCipher(nara.identity.soul.seed, "nara:sync:v1", nara.random);
+    const cipher = cipherOf(nara.identity, nara.random);
     const onGap = createItemGuard(nara, "a sync segment").setAside;
     const recoveryGuard = createItemGuard(nara, "a recovery key");
     const request: typeof server.request = async (method, params) =>
@@ -116,8 +121,8 @@ export const deviceSyncService = builtInService({
         : err("unavailable");
     const { random } = nara;
     const replication = createReplication({ userData, server: { request }, cipher, random, onGap });
-    /** Notified after each attempt to pull, with whether a lost connection has interrupted it. */
-    const pulls = createListeners<boolean>(nara.log);
+    /** Notified after each attempt to pull. */
+    const pulls = createListeners<void>(nara.log);
     const isEnabled = (): boolean | undefined => userData.get(syncSetting, "enabled");
     /** The wrapped souls that have been sent to the server on the current connection. */
     const registered = new Map<string, string | null>();
@@ -182,7 +187,7 @@ export const deviceSyncService = builtInService({
     const signOut = (): SyncState => {
       [hasPulled, isSignedOut] = [false, true];
       task.stop();
-      pulls.notify(false);
+      pulls.notify();
       ports.onSignedOut();
       return "offline";
     };
@@ -201,7 +206,7 @@ export const deviceSyncService = builtInService({
       // Another device may have been connected in between.
       const isInterrupted = lostConnections > lostBefore;
       hasPulled = pulled.ok ? !isInterrupted : pulled.error === "unsupported";
-      pulls.notify(isInterrupted);
+      pulls.notify();
       if (hasPulled && (restored === "pending" || restored === "partial"))
         restored = findRestored();
       if (!pulled.ok) return stateAfter(pulled.error);
@@ -229,24 +234,29 @@ export const deviceSyncService = builtInService({
       return hasPulled;
     };
 
-    const mayContinue = async (): Promise<boolean> => {
+    const isCleared = async (): Promise<boolean> =>
+      ownDeviceId(userData) === undefined || hasPulled || ensurePulled();
+
+    /** A failing server must not keep a nara off the plaza for long, so this gives up in the end. */
+    nara.plaza.beforeOpen(async () => {
       if (hasPulled || isSignedOut || ownDeviceId(userData) === undefined) return !isSignedOut;
+      let hasFailed = false;
       let stopWaiting!: Cancel;
       const checked = new Promise<void>((resolve) => {
-        stopWaiting = pulls.add((isInterrupted) => {
-          if (!isInterrupted && server.state() !== "disconnected") resolve();
+        stopWaiting = pulls.add(() => {
+          if (hasPulled || isSignedOut) resolve();
+          hasFailed ||= server.state() === "connected";
         });
       });
       void ensurePulled();
-      await waitAtMost(nara, checkTimeoutsMs.connection, checked);
+      await waitAtMost(nara, checkTimeoutsMs.failing, checked);
       // Until one of two devices has yielded, each ends the other's connection.
       const isContested = restored === "pending" && lostConnections > 0;
-      if (isContested || server.state() === "connected")
-        await waitAtMost(nara, checkTimeoutsMs.pull, checked);
+      if (isContested || (server.state() === "connected" && !hasFailed))
+        await waitAtMost(nara, checkTimeoutsMs.slow, checked);
       stopWaiting();
       return !isSignedOut;
-    };
-    nara.plaza.beforeOpen(mayContinue);
+    });
 
     const flush = async (): Promise<FlushResult> => {
       if (!(await task.run())) return "offline";
@@ -293,11 +303,10 @@ export const deviceSyncService = builtInService({
       flush: flushRecords,
       /** Calls a listener after each successful pull. Call it in `setup`. */
       onPulled: (listener: () => void): Cancel => pulls.add(() => hasPulled && listener()),
-      /**
-       * Resolves with false if this device has been signed out. If the server cannot say, the device
-       * continues.
-       */
-      mayContinue,
+      /** Resolves to whether this device is known not to be signed out. */
+      isCleared,
+      /** Returns whether the server lacks the current version of a record. */
+      isPending: replication.isPending,
       /** Makes a change that is pointless unless the server has it. It is not made while offline. */
       async changeOnServer(change: (transaction: Transaction) => void) {
         if ((await flushRecords()) === "offline") return err({ code: "not-connected" });
@@ -363,3 +372,18 @@ export const deviceSyncService = builtInService({
 
 const stateAfter = (error: Extract<SyncResult, { ok: false }>["error"]): SyncState =>
   error === "quota" || error === "unsupported" ? error : "offline";
+
+const cipherOf = ({ soul }: Identity, random: Random) =>
+  createTextCipher(soul.seed, "nara:sync:v1", random);
+
+/** Checks for a nara that is not running whether this device may still act for it. */
+export async function checkDevice(
+  identity: Identity,
+  deps: Pick<ReplicationDeps, "userData" | "server"> & { readonly random: Random },
+): Promise<SyncResult> {
+  if (!(await deps.userData.load()).ok) return err("storage");
+  if (ownDeviceId(deps.userData) === undefined) return ok(undefined);
+  const cipher = cipherOf(identity, deps.random);
+  const pulled = await createReplication({ ...deps, cipher, onGap() {} }).pull();
+  return pulled.ok || pulled.error !== "unsupported" ? pulled : ok(undefined);
+}

@@ -83,6 +83,7 @@ export const devices = {
       browser && system ? `${browser} on ${system}` : (browser ?? system ?? "Unknown device"),
     confirm: "Sign it out",
     working: "Signing it out…",
+    notYet: "Not signed out yet: waiting for the server",
     thisDevice: "This device",
     lastUsed: (ago: string) => `Last used ${ago}`,
     warning:

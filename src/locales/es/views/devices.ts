@@ -79,6 +79,7 @@ export const devices: typeof english.devices = {
         : (browser ?? system ?? "Dispositivo desconocido"),
     confirm: "Cerrar su sesión",
     working: "Cerrando su sesión…",
+    notYet: "Sesión aún abierta: falta que el servidor lo confirme",
     thisDevice: "Este dispositivo",
     lastUsed: (ago) => `Último uso: ${ago}`,
     warning:

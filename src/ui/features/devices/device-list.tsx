@@ -70,7 +70,7 @@ const DeviceList = () => {
             <li>
               <div class="setting">
                 <span>
-                  {kindOf(device)} <small>{useOf(device)}</small>
+                  {kindOf(device)} <small>{device.isLeaving ? texts.notYet : useOf(device)}</small>
                 </span>
                 <Show when={!device.isThis}>
                   <button

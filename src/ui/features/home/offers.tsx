@@ -123,7 +123,7 @@ export const RecoveryOffer = () => {
   );
 };
 
-/** Asks once after a recovery, if the nara has another device. */
+/** Asks once after a recovery, if the nara has another device. It is urgent, so it joins the sign-in's notice. */
 export const LostDeviceQuestion = () => {
   const { client, flags } = usePage();
   const { lostDevice: texts } = useTexts("recoveryOffer");
@@ -133,13 +133,15 @@ export const LostDeviceQuestion = () => {
   createEffect(() => {
     if (flags.has("recovered") && client.view.sync.restored !== "pending" && !hasOthers()) close();
   });
-  const hasTurn = useNoticeSlot("lost-device", () => flags.has("recovered") && hasOthers());
+  const isDue = (): boolean => flags.has("recovered") && hasOthers();
+  const hasTurn = useNoticeSlot("lost-device", isDue);
+  const { holder } = useContext(NoticeSlotContext);
   const accept = (): void => {
     close();
     open("devices");
   };
   return (
-    <Show when={hasTurn()}>
+    <Show when={hasTurn() || (isDue() && holder() === "sign-in")}>
       <p class="notice">
         {texts.question} <LinkButton onClick={accept}>{texts.yes}</LinkButton>{" "}
         <LinkButton onClick={close}>{texts.no}</LinkButton>
