@@ -51,15 +51,20 @@ export const removalIdOf = ({ name, key }: KnownNara): string =>
 /** Holds removals in the order in which they were set, and finds them by key or by name. */
 export function indexRemovals(initial: readonly Removal[] = []) {
   const byId = new Map<string, Removal>();
-  const latestByName = new Map<string, Removal>();
+  /** Several keys can have had one name. */
+  const byName = new Map<string, readonly Removal[]>();
 
   const set = (id: string, removal: Removal | undefined): void => {
     const before = byId.get(id);
+    if (before !== undefined) {
+      const others = byName.get(before.name)?.filter((it) => it !== before) ?? [];
+      if (others.length > 0) byName.set(before.name, others);
+      else byName.delete(before.name);
+    }
     byId.delete(id);
-    if (before && latestByName.get(before.name) === before) latestByName.delete(before.name);
     if (removal === undefined) return;
     byId.set(id, removal);
-    latestByName.set(removal.name, removal);
+    byName.set(removal.name, [...(byName.get(removal.name) ?? []), removal]);
   };
   for (const removal of initial) set(removalIdOf(removal), removal);
 
@@ -67,7 +72,7 @@ export function indexRemovals(initial: readonly Removal[] = []) {
     byId: byId as ReadonlyMap<string, Removal>,
     set,
     removalOf({ name = "", key }: NaraReference): RemovalReason | undefined {
-      if (key === undefined) return latestByName.get(name)?.reason;
+      if (key === undefined) return byName.get(name)?.at(-1)?.reason;
       const found = byId.get(removalIdOf({ name, key })) ?? byId.get(removalIdOf({ name }));
       return found?.reason;
     },
