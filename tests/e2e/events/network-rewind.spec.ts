@@ -24,6 +24,7 @@ test("the strip rewinds the log and the opinions, and Back returns to the reader
   await expect(heading).toHaveText("Today");
 
   await test.step("a drag moves the log and the URL", async () => {
+    await page.getByRole("button", { name: "Pause" }).click();
     const { x, y, width } = await boxOf(slider);
     await page.mouse.move(x + width - 2, y + 10);
     await page.mouse.down();
@@ -34,6 +35,19 @@ test("the strip rewinds the log and the opinions, and Back returns to the reader
     await expect(page.getByText("Replayed from what")).toBeVisible();
     await expect(page.getByRole("button", { name: "Pause" })).toBeHidden();
     expect(await axeViolationsOf(page)).toEqual([]);
+  });
+
+  await test.step("a panel about the present says so, and its Live resumes the log", async () => {
+    const rewound = new URL(page.url());
+    await page.getByRole("tab", { name: "Map" }).click();
+    await expect(page.getByRole("tabpanel").getByText("shows the present")).toBeVisible();
+    await page.getByRole("button", { name: "Live" }).click();
+    await page.getByRole("tab").first().click();
+    await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
+    await openView(page, "/network?nara=never-met");
+    await expect(page.getByText("There is no record of when")).toBeVisible();
+    await expect(page.getByRole("dialog").getByText("Restarts")).toHaveCount(0);
+    await openView(page, rewound.pathname + rewound.search);
   });
 
   await test.step("Back restores the moment, the search, the filter and the position", async () => {

@@ -14,6 +14,8 @@ export const rewind = {
   forgotten: "forgotten",
   states: {
     remembered: (me: ShownName) => phrase`Replayed from what ${me} remembers.`,
+    partial: (me: ShownName) =>
+      phrase`Replayed from what ${me} remembers, which is too little to tell who led.`,
     forgotten: (me: ShownName) => phrase`Forgotten: ${me} can't tell who had clout then.`,
     incomplete: (me: ShownName) => phrase`${me} is still waiting for older events.`,
   },
@@ -23,5 +25,9 @@ export const rewind = {
   opinions: "The other naras' rows are guesses. An empty cell means that nothing is remembered.",
   noEvents: (me: ShownName, subject: ShownName) =>
     phrase`${me} remembers nothing that counted for ${subject} by then.`,
+  presentPanels: {
+    map: "The map shows the present.",
+    memory: "The memory chart shows the present.",
+  },
   presentOnly: "These details are about the present.",
 };

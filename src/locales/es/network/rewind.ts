@@ -11,6 +11,8 @@ export const rewind: typeof english.rewind = {
   forgotten: "olvidado",
   states: {
     remembered: (me) => phrase`Según lo que recuerda ${me}.`,
+    partial: (me) =>
+      phrase`Según lo que recuerda ${me}, que no basta para saber quién iba en cabeza.`,
     forgotten: (me) => phrase`Olvidado: ${me} no sabe quién tenía fama entonces.`,
     incomplete: (me) => phrase`${me} aún espera los eventos más antiguos.`,
   },
@@ -21,5 +23,9 @@ export const rewind: typeof english.rewind = {
     "Las filas de los demás naras son aproximadas. Una celda vacía indica que no se recuerda nada.",
   noEvents: (me, subject) =>
     phrase`${me} no recuerda nada que contara para ${subject} hasta entonces.`,
+  presentPanels: {
+    map: "El mapa muestra el presente.",
+    memory: "El gráfico de la memoria muestra el presente.",
+  },
   presentOnly: "Estos detalles son del presente.",
 };

@@ -35,6 +35,7 @@ const OnceShown = (props: ParentProps<{ readonly isShown: boolean }>) => {
 export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
   const id = createUniqueId();
   const texts = useNetworkTexts("page");
+  const rewindTexts = useNetworkTexts("rewind");
   const { names } = useDisplay();
   const isWide = createMediaQuery("(width >= 68rem)");
 
@@ -87,6 +88,24 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
         </p>
       )}
     </Show>
+  );
+
+  /** For the panels that cannot be rewound. A narrow screen shows them without the strip. */
+  const PresentNotice = ({ tab }: { readonly tab: "map" | "memory" }) => (
+    <p class="network-filter">
+      <span>{rewindTexts.presentPanels[tab]}</span>
+      <Show when={!isWide()}>
+        <button
+          type="button"
+          onClick={() => {
+            focusPanel();
+            rewind.moveTo(undefined, true);
+          }}
+        >
+          {rewindTexts.live}
+        </button>
+      </Show>
+    </p>
   );
 
   const Title = () => (
@@ -163,6 +182,9 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
                 </Boundary>
               </Show>
               <FilterNotice />
+            </Show>
+            <Show when={rewind.past() && (tab === "map" || tab === "memory") && tab}>
+              {(shown) => <PresentNotice tab={shown()} />}
             </Show>
             {/* The log collects drops and messages from the trace, even while it is hidden. */}
             <OnceShown isShown={tab === "log" || isWide() || tab === current()}>

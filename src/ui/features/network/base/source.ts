@@ -46,12 +46,13 @@ export interface NetworkSelection {
 /** An earlier moment, and whether the nara has the events from which to replay it. */
 export interface Past {
   readonly atMs: number;
-  readonly state: "remembered" | "forgotten" | "incomplete";
+  /** `partial`: what happened just before the moment is forgotten, so its totals are too low. */
+  readonly state: "remembered" | "partial" | "forgotten" | "incomplete";
 }
 
 /** Returns whether the opinions of a moment can be shown. Those of the present always can. */
 export const isKnown = (past: Past | undefined): boolean =>
-  past === undefined || past.state === "remembered";
+  past === undefined || past.state === "remembered" || past.state === "partial";
 
 /** Holds the reader's place in the log for one entry of the browser's history. */
 export interface PlaceStore {

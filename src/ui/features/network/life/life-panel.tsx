@@ -41,15 +41,14 @@ export const LifePanel = (props: LifePanelProps) => {
     const evidence = uptime.value();
     return evidence?.hasTimeline ? periodsOf(evidence, chain.value()?.[0]?.asOfMs) : [];
   });
+  const hasEvidence = (): boolean =>
+    periods().length > 0 || (uptime.value()?.life.lastSeenMs ?? 0) > 0;
   return (
     <div class="life-body">
       <QueryError error={uptime.error() ?? chain.error()} />
       <Show when={uptime.value()}>
         {(evidence) => (
-          <Show
-            when={periods().length > 0 || evidence().life.lastSeenMs > 0}
-            fallback={<p class="soft">{texts.noEvidence}</p>}
-          >
+          <Show when={hasEvidence()} fallback={<p class="soft">{texts.noEvidence}</p>}>
             <LifeFigures
               life={evidence().life}
               presumedMs={evidence().presumedMs}
@@ -81,9 +80,11 @@ export const LifePanel = (props: LifePanelProps) => {
         {texts.showEvents}
       </button>
       <div class="life-folds">
-        <Fold title={texts.beliefs.title} startsOpen>
-          <Beliefs {...props} onOpenEvent={props.onShowLog} />
-        </Fold>
+        <Show when={nara() !== undefined || hasEvidence()}>
+          <Fold title={texts.beliefs.title} startsOpen>
+            <Beliefs {...props} onOpenEvent={props.onShowLog} />
+          </Fold>
+        </Show>
         <Show when={periods().length > 0}>
           <Fold title={texts.byDay}>
             <DailyUptime periods={periods()} />

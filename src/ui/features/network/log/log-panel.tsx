@@ -72,6 +72,8 @@ export const LogPanel = (props: PanelProps) => {
   const items = createMemo(() => log().items);
   const loaded = createMemo(() => log().loaded);
   const [isPaused, setPaused] = createSignal(false);
+  // A rewound log has no button to resume it, and *Live* must mean live.
+  createEffect(() => props.past && setPaused(false));
   const [isReading, setReading] = createSignal(false);
   /** The key of an item of the open group. */
   const [openGroup, setOpenGroup] = createSignal<string>();

@@ -4,6 +4,7 @@
  */
 
 import { createEffect, createMemo, createSignal, on, onCleanup } from "solid-js";
+import { dayMs } from "../../../../app/gate/days.ts";
 import type { TimelineView } from "../../../../app/services/recall/timeline.ts";
 import { afterNextFrame } from "../../../base/start-queue.ts";
 import { createQueryWith } from "../../../context/query.ts";
@@ -96,9 +97,11 @@ export function createRewind(props: PanelProps): Rewind {
     return response;
   };
   const stateAt = (momentMs: number): Past["state"] => {
-    const fromMs = timeline()?.fromMs;
+    const { fromMs, hasForgotten } = timeline() ?? {};
     if (isIncomplete() || fromMs === undefined) return "incomplete";
-    return momentMs < fromMs ? "forgotten" : "remembered";
+    if (momentMs < fromMs) return "forgotten";
+    // An event keeps about half of its weight for a day.
+    return hasForgotten && momentMs < fromMs + dayMs ? "partial" : "remembered";
   };
 
   return {
