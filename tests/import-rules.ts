@@ -108,14 +108,15 @@ export const testCode = [
 
 /** The general helpers that every layer may import. */
 const helpers = [
-  sources("nara/base/(?:clamp|retry|token-bucket|bounded-map|listeners|failure).ts"),
+  sources("nara/base/(?:clamp|retry|token-bucket|bounded-map|listeners|failure|watchdog).ts"),
   packages("p-limit"),
 ];
 const pureLibraries = packages("@noble/hashes", "@noble/ciphers", "@scure/base", "valibot");
 const naraAndApp = sources("nara/", "app/");
 
-/** Logic that the nara and the page must share. These files import only types and texts. */
+/** Logic that the nara and the page must share. These files import only types, texts and valibot. */
 const naraFilesForPages = sources(
+  "nara/base/schemas.ts",
   "nara/codec/written-text.ts",
   "nara/events/quips.ts",
   // The first screen must not import this file, because its word lists are large.
@@ -124,7 +125,7 @@ const naraFilesForPages = sources(
   "nara/web-api/quips.ts",
   "app/activity/(?:activity|journeys).ts",
   "app/view/(?:absent-neighbour|album-items|sleeping-guest|view-parts).ts",
-  "app/base/(?:appearance-schema|characters|rounding).ts",
+  "app/base/(?:appearance-schema|characters|mail-limits|rounding).ts",
   "app/gate/(?:days|precedence|regulars|standing).ts",
   "app/services/dreams/places.ts",
   "app/services/friends/letter-limit.ts",
@@ -251,7 +252,13 @@ export const importRules: Rule[] = [
     "an adapter uses only the protocol, the tunnel, and the contracts of the app and the server",
     sources("adapters/"),
     [
-      sources("adapters/", "nara/", "app/(?:base|gate)/", "tunnel/", "shared/server-contract.ts"),
+      sources(
+        "adapters/",
+        "nara/",
+        "app/(?:base|gate)/",
+        "tunnel/",
+        "shared/(?:server-contract|watched-fetch).ts",
+      ),
       anyPackage,
     ],
   ),

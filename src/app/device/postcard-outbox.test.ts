@@ -32,7 +32,7 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     after: clock.after,
     log: { info() {} },
     settings: { preferences: { readOnly: false } },
-    plaza: { isOpen: () => false, onOpen() {} },
+    plaza: { isOpen: () => false, state: () => ({ state: "offline" }), onOpen() {} },
     viewChanged() {},
   };
   const service = outboxService(values, async () => world.isConnected);

@@ -80,7 +80,9 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         );
       const without = (message: string) => queue.filter((card) => card.message !== message);
       const isIntroduced = (): boolean =>
-        !nara.plaza.isOpen() || clock.monotonicMs() - plazaOpenedAtMs >= introductionMs;
+        nara.plaza.isOpen()
+          ? clock.monotonicMs() - plazaOpenedAtMs >= introductionMs
+          : nara.plaza.state().state !== "connecting";
 
       const store = (next: readonly QueuedPostcard[]): void => {
         if (isStopped) return;

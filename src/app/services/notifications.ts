@@ -61,7 +61,7 @@ export const notificationsService = service({
       if (server.state() !== "connected") return true;
       if (!(await userData.load()).ok) return false;
       // A device that has been signed out must not subscribe again.
-      if (storedDevice() !== undefined && !(await sync.isCleared())) return false;
+      if (!(await sync.isCleared())) return false;
       const subscribe = storedDevice();
       const unsubscribe = [...obsoleteEndpoints].slice(-apiLimits.pushDevices);
       // On a new device that has not synced yet, the quiet hours are undefined. The server then

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import type { DataRecord } from "../../../src/app/user-data/records.ts";
 import { axeViolationsOf } from "../support/axe.ts";
 import {
   addAuthenticator,
@@ -159,7 +160,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     await expect(phone.getByRole("region", { name: "Nara found" })).not.toContainText("replace");
     await inspect(phone, "found");
     await continueAs(phone, ana);
-    expect(await exportData(phone)).toEqual(data);
+    expectWithNewDevices(await exportData(phone), data);
   });
 
   await test.step("the recovery link also restores the nara", async () => {
@@ -168,7 +169,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     await expect(phone).toHaveURL(`${url}/sign-in`);
     await continueAs(phone, ana);
     await expectAllLetters(phone);
-    expect(await exportData(phone)).toEqual(data);
+    expectWithNewDevices(await exportData(phone), data);
   });
 });
 
@@ -356,7 +357,7 @@ async function visitWithCookie(page: Page, address: string): Promise<string> {
 }
 
 /** Downloads a backup file, and returns the soul and the user data in it. */
-async function exportData(page: Page): Promise<unknown> {
+async function exportData(page: Page) {
   await openView(page, "/settings");
   await expect(page.getByText(/^Backed up/)).toBeVisible();
   const download = page.waitForEvent("download");
@@ -364,6 +365,19 @@ async function exportData(page: Page): Promise<unknown> {
   const text = readFileSync(await (await download).path(), "utf8");
   const [, soul, data = ""] = /Soul: *(\w+).*Data:(.*)Check:/s.exec(text) ?? [];
   return { soul, userData: JSON.parse(Buffer.from(data, "base64").toString()) };
+}
+
+type Exported = Awaited<ReturnType<typeof exportData>>;
+
+/** Expects the same data, apart from the entries and the cookies of devices that have been added. */
+function expectWithNewDevices({ soul, userData }: Exported, before: Exported): void {
+  const keysIn = ({ records }: typeof userData): string[] =>
+    records.map(({ key }: DataRecord) => key);
+  const added = keysIn(userData)
+    .filter((key) => key.startsWith("devices/") && !keysIn(before.userData).includes(key))
+    .flatMap((key) => [key, key.replace("devices", "wrapped-souls")]);
+  const records = userData.records.filter(({ key }: DataRecord) => !added.includes(key));
+  expect({ soul, userData: { ...userData, records } }).toEqual(before);
 }
 
 /**

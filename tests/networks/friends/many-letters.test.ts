@@ -72,10 +72,10 @@ test("hundreds of letters appear exactly once and in the same order on all devic
 
   faultRate = 0.1;
   const written: string[][] = [];
-  let rollbacks = 0;
+  let [rollbacks, letterCount] = [0, 0];
   let snapshot = await store.snapshot();
   const maybeRollBack = async (): Promise<void> => {
-    if (randomBelow(50) === 0) await store.restore(++rollbacks % 2 === 0 ? [] : snapshot);
+    if (++letterCount % 50 === 0) await store.restore(++rollbacks % 2 === 0 ? [] : snapshot);
     if (randomBelow(50) === 0) snapshot = await store.snapshot();
   };
   for (let session = 0; session < sessions; session++) {

@@ -151,7 +151,7 @@ test("signing out ends the handover, which then neither connects nor stores anyt
   phone.goOnline();
   await clock.pass({ minutes: 2 });
   expect(phone.runner.state()).toEqual({ ...yielded, unsent: "changes" });
-  await world.during(phone.runner.enqueue(phone.runner.signOut));
+  await world.during(phone.runner.enqueue(phone.runner.signOut), 5);
   const before = phone.hooks.connections;
   phone.goOnline();
   await clock.pass({ minutes: 2 });
