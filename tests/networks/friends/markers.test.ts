@@ -233,6 +233,11 @@ async function playStory(): Promise<void> {
 
   const plantAll = async (): Promise<void> => {
     const mark = (field: string) => markers.create({ author: "ana", field, form });
+    // The last round's newspapers have announced markers as addresses, where a postcard would end.
+    for (const carrier of [ana, ...village.residents, ...active.map(({ nara }) => nara)])
+      for (const { name, nara } of active)
+        if (nara !== carrier)
+          carrier.runtime.mesh.peers.setProven(name, nara.runtime.mesh.address());
     await done(ana.setPreferences({ nickname: mark("nickname") }));
     await during(ana.sendPostcard(mark("postcard")));
     for (const { tie, plant } of active) {
