@@ -219,7 +219,7 @@ test("oEmbed describes the iframe of a nara on this server", async () => {
     type: "rich",
     title: "alice",
     width: 200,
-    html: expect.stringContaining(`<iframe src="${server.url}/embed/alice"`),
+    html: expect.stringContaining(`<iframe src="${server.url}/embed/alice?link=none"`),
     thumbnail_url: `${server.url}/card/alice.png`,
   });
   expect(await statusAt(server, `${path}&format=xml`)).toBe(501);
@@ -318,7 +318,7 @@ test("a snippet that names a key shows no nara with another key, in any form", a
     await news.waitFor(isMeant ? '"character":"pim"' : "data: null").finally(news.close);
   }
   const oembed = await fetchPath(server, `/oembed?url=${server.url}/nara/${resident}`);
-  expect(JSON.parse(oembed.text).html).toContain(`/embed/${resident}?key=${key}&amp;link=none"`);
+  expect(JSON.parse(oembed.text).html).toContain(`/embed/${resident}?key=${key}&#38;link=none"`);
 });
 
 test("link previews call a resident by its character's name", async () => {
