@@ -31,7 +31,10 @@ const waitingWorkers = Math.ceil(cores / 2);
 
 const args = chromiumArgs("denied");
 /** A test that needs all of Chromium passes `ensureChromium()` as its `executablePath`. */
-const inShell = { workers, use: { launchOptions: { executablePath: ensureHeadlessShell(), args } } };
+const inShell = {
+  workers,
+  use: { launchOptions: { executablePath: ensureHeadlessShell(), args } },
+};
 
 export default defineConfig({
   testDir: "tests/e2e",
@@ -41,7 +44,12 @@ export default defineConfig({
   globalSetup: "./tests/support/global-setup.ts",
   projects: [
     { name: "smoke", testIgnore: slowFiles, grep: smokeTag, timeout: 180_000, ...inShell },
-    { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag, ...inShell },
+    {
+      name: "integration",
+      testIgnore: [slowFiles, journeysFile],
+      grepInvert: smokeTag,
+      ...inShell,
+    },
     { name: "journeys", testMatch: journeysFile, workers: cores },
     { name: "slow-waiting", testMatch: slowFiles, grep: waitingTag, workers: waitingWorkers },
     { name: "slow", testMatch: slowFiles, grepInvert: waitingTag, workers },

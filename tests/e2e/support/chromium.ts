@@ -3,7 +3,12 @@ import { execSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { chromium } from "@playwright/test";
-import { debianChromiumPath, debianShellPath, installDebianChromium, isDebian } from "./debian-chromium.ts";
+import {
+  debianChromiumPath,
+  debianShellPath,
+  installDebianChromium,
+  isDebian,
+} from "./debian-chromium.ts";
 
 const names = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 

@@ -2,11 +2,12 @@
  * A fixture with a persistent browser profile, because Chromium does not install apps in the
  * incognito contexts that other tests use.
  */
-import { ensureChromium } from "./chromium.ts";
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, chromium, expect, type Page } from "@playwright/test";
+import { ensureChromium } from "./chromium.ts";
 import { test as base } from "./test.ts";
 
 /** `openBrowser` opens the same profile each time. Close the browser before opening it again. */
@@ -15,7 +16,11 @@ export const test = base.extend<{ openBrowser: () => Promise<BrowserContext> }>(
     const profile = mkdtempSync(join(tmpdir(), "nara-profile-"));
     let browser: BrowserContext | undefined;
     await use(async () => {
-      const options = { ...launchOptions, executablePath: ensureChromium(), serviceWorkers: "allow" } as const;
+      const options = {
+        ...launchOptions,
+        executablePath: ensureChromium(),
+        serviceWorkers: "allow",
+      } as const;
       browser = await chromium.launchPersistentContext(profile, options);
       return browser;
     });

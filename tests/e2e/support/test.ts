@@ -1,6 +1,6 @@
-import { seededTest } from "./seeded-test.ts";
 import { ensureChromium } from "./chromium.ts";
 import { chromiumArgs } from "./chromium-args.ts";
+import { seededTest } from "./seeded-test.ts";
 
 /**
  * Playwright's `test`, which also closes the contexts that a test has opened with `browser`. The
