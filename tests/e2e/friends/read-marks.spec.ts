@@ -58,6 +58,7 @@ test("news stays unread behind the sign-in notice, a sheet and a hidden tab", as
     await expect(card).toHaveCount(0);
     expect(await waveStates()).toEqual(["unread"]);
 
+    await page.getByRole("button", { name: "No", exact: true }).click();
     await setHidden(page, true);
     await signInNotice.getByRole("button", { name: "Dismiss" }).click();
     await expect(card.getByRole("listitem")).toHaveCount(2);

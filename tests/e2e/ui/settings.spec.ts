@@ -53,7 +53,7 @@ test("a backup restores a nara after its user has started over", async ({ page }
 
   await page.getByText("Start over").click();
   await expect(
-    page.getByText(/other devices.*recovery link stay with your old nara/),
+    page.getByText(/other devices.*recovery link stay with it/),
   ).toBeVisible();
   await page.getByLabel("New name").fill("quiet-fern");
   await page.getByRole("button", { name: "Preview" }).click();
