@@ -4,7 +4,13 @@ import { addressOf } from "../../../src/shared/addresses.ts";
 import { chromiumArgs } from "../support/chromium-args.ts";
 import { openSetting } from "../support/devices.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
-import { expectOwnName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
+import {
+  closeLastPage,
+  expectOwnName,
+  openView,
+  shortName,
+  visitAfterBirth,
+} from "../support/nara-page.ts";
 import { inFullChromium, test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
@@ -126,15 +132,16 @@ test("Home offers to befriend a host who is asleep, once the host has listed the
   await owner.getByLabel("Your sites").fill("localhost");
   await owner.getByRole("button", { name: "Add site" }).click();
   await expect(owner.getByText("The server has this list.")).toBeVisible();
-  await owner.goto("about:blank");
+  await closeLastPage(owner);
   await home.reload();
   await expect(ask).toContainText(shortName(host));
   await home.screenshot({ path: test.info().outputPath("home.png") });
   await ask.click();
   await expect(home.getByText("Request sent.")).toBeVisible();
   await expect(ask).toHaveCount(0);
-  await owner.goto(server.url);
-  await expect(owner.getByRole("button", { name: "Accept" })).toBeVisible();
+  const returned = await profile.newPage();
+  await returned.goto(server.url);
+  await expect(returned.getByRole("button", { name: "Accept" })).toBeVisible();
 });
 
 /** Returns the link that "Keep this nara" would open, with a code that is still unused. */

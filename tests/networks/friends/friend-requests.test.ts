@@ -5,6 +5,7 @@
 import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import { maxInvitations } from "../../../src/app/services/friends/contacts.ts";
+import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
 import { unknownHost } from "../../../src/nara/identity/host.ts";
 import { limits } from "../../../src/server/base/limits.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
@@ -122,4 +123,19 @@ test("an unanswered request is evicted to free a slot for a new invitation", asy
   for (let count = 0; count < maxInvitations; count++) await done(ben.invite());
   expect(ben.view().friends.invitations.filter(({ askedKey }) => askedKey)).toEqual([]);
   expect(await during(ben.invite())).toMatchObject({ ok: false });
+});
+
+test("a request that its recipient cannot store waits on the server", async () => {
+  const { open, close, done } = await startPostNetwork();
+  const disk = createMemoryDevice();
+  const write = () => Promise.reject(new Error("the page is closing"));
+  const closing = await open("ana", {
+    host: inBrowser,
+    deviceStore: { ...disk, write },
+    onLog() {},
+  });
+  const ben = await open("ben");
+  await done(ben.sendFriendRequest("ana"), 10);
+  await close(closing);
+  expect((await open("ana", { deviceStore: disk })).view().friends.requests).toHaveLength(1);
 });

@@ -92,10 +92,10 @@ export const friendsService = builtInService({
         deletions.heardFrom(key);
       },
     });
-    nara.onRequest(directMail, ({ payload }) => {
-      void mailReceiver.receiveDirect(payload.sealed);
-      return {};
-    });
+    // Respond only once the mail is stored, because the sender of a friend request does not retry.
+    nara.onRequest(directMail, async ({ payload }) =>
+      (await mailReceiver.receiveDirect(payload.sealed)) ? {} : undefined,
+    );
     const profileOf = (card: NaraCard): FriendProfile =>
       currentCard(card, conversations, cache.records.get(card.name), remoteFriends.of(card));
     /** Returns the card of a nara as the user knows it: as a friend, a neighbour or a sleeper. */
