@@ -52,9 +52,7 @@ test("a backup restores a nara after its user has started over", async ({ page }
   const backup = await downloading;
 
   await page.getByText("Start over").click();
-  await expect(
-    page.getByText(/other devices.*recovery link stay with it/),
-  ).toBeVisible();
+  await expect(page.getByText(/other devices.*recovery link stay with it/)).toBeVisible();
   await page.getByLabel("New name").fill("quiet-fern");
   await page.getByRole("button", { name: "Preview" }).click();
   await page.getByRole("button", { name: "Start over as quiet-fern" }).click();
