@@ -40,7 +40,7 @@ const layers = {
     "services",
     "web-api",
   ],
-  "src/app/": ["gate", "base", "activity", "user-data", "services", "view", "device"],
+  "src/app/": ["gate", "base", "activity", "user-data", "services", "view", "device", "outputs"],
   "src/lab/": ["contract", "experiments", "faults", "run"],
   "src/relay/": ["base", "admission", "plaza", "mesh", "web", "options", "process"],
   "src/server/": [
@@ -121,11 +121,11 @@ const naraFilesForPages = sources(
   "nara/events/quips.ts",
   // The first screen must not import this file, because its word lists are large.
   "nara/identity/names.ts",
-  "nara/identity/appearance.ts",
+  "nara/identity/(?:appearance|appearance-schema|nara-kind).ts",
   "nara/web-api/quips.ts",
   "app/activity/(?:activity|journeys).ts",
   "app/view/(?:absent-neighbour|album-items|sleeping-guest|view-parts).ts",
-  "app/base/(?:appearance-schema|characters|mail-limits|rounding).ts",
+  "app/base/(?:characters|mail-limits|rounding).ts",
   "app/gate/(?:days|precedence|regulars|standing).ts",
   "app/services/dreams/places.ts",
   "app/services/friends/letter-limit.ts",

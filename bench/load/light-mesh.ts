@@ -19,6 +19,7 @@ import { BoundedMap } from "../../src/nara/base/bounded-map.ts";
 import { maxBatchBytes, zineSpanNs } from "../../src/nara/base/limits.ts";
 import type { Cancel, MeshHandler, MeshResponse } from "../../src/nara/base/ports.ts";
 import { pick, shuffled } from "../../src/nara/base/random.ts";
+import { villageRulesOf } from "../../src/nara/base/village-kinds.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { plazaLimits } from "../../src/nara/codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -29,7 +30,6 @@ import {
   newSyncEvent,
   type SyncEvent,
 } from "../../src/nara/events/sync-event.ts";
-import { isInIsolatedVillage } from "../../src/nara/life/go-naras.ts";
 import { pingResponse } from "../../src/nara/mesh/endpoints/peer-info.ts";
 import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import {
@@ -206,7 +206,7 @@ export function startLightMesh(nara: LightNara): void {
     const { ledger, isFromPlaza, printEvent } = village();
     // Selects the same events as services/gossip/gossip.ts.
     const needsAll =
-      !isInIsolatedVillage(mesh) &&
+      villageRulesOf(mesh).mayHaveGoNaras &&
       !ledger.targeting("social", receiver).some((event) => isHeartbeat(event.payload));
     const isPassedOn = ({ id, kind, payload }: SyncEvent): boolean =>
       (needsAll || (kind === "social" && !isHeartbeat(payload))) &&
@@ -226,7 +226,7 @@ export function startLightMesh(nara: LightNara): void {
 
   const scheduleZines = (chattiness: number): void => {
     nara.after(gossipIntervalMs(chattiness), () => {
-      scheduleZines(isInIsolatedVillage(mesh) ? settledChattiness : chattinessOf(nara));
+      scheduleZines(!villageRulesOf(mesh).mayHaveGoNaras ? settledChattiness : chattinessOf(nara));
       if (mesh.address() !== undefined) sendZines();
     });
   };

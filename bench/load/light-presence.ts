@@ -3,6 +3,7 @@
  * heartbeats. The schedule follows announcer.ts and howdy-responder.ts in services/presence.
  */
 import type { Cancel } from "../../src/nara/base/ports.ts";
+import { villageRulesOf } from "../../src/nara/base/village-kinds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { chauPayload, heyTherePayload } from "../../src/nara/events/presence.ts";
@@ -16,7 +17,6 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
-import { isInIsolatedVillage } from "../../src/nara/life/go-naras.ts";
 import { newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { lifeRecordOf } from "../../src/nara/neighbours/life-record.ts";
 import { type NaraStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
@@ -112,7 +112,7 @@ export function startLightPresence(nara: LightNara, sockets: VisitorSockets): Pl
       const onlineCount = village().neighbours.size;
       const plan = planReply({ onlineCount, heyTheresBetween, ageMs: 0 }, random);
       const suppressAfter = Math.min(plan.suppressAfter, enoughHowdys);
-      if (isInIsolatedVillage(mesh)) cancelReply();
+      if (!villageRulesOf(mesh).mayHaveGoNaras) cancelReply();
       cancelReply = nara.after(plan.delayMs, () => {
         if (hasGreeted && greeting.answeredBy.size < suppressAfter) sendHowdy(greeting);
       });

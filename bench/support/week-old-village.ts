@@ -3,13 +3,14 @@
  *
  * The folder has the oldest format that the server upgrades, so that earlier builds open it too.
  */
+
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
-import { browserBadge } from "../../src/nara/identity/flair.ts";
 import type { Identity } from "../../src/nara/identity/identity.ts";
+import { browserBadge } from "../../src/nara/identity/nara-kind.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { interestsOf } from "../../src/nara/trust/personality-filter.ts";
 import { createChunkedList } from "../../src/server/store/chunked-list.ts";

@@ -21,6 +21,7 @@ import {
   type Ports,
 } from "../nara/base/ports.ts";
 import { backoffMs, waitAtMost } from "../nara/base/retry.ts";
+import type { VillageKind } from "../nara/base/village-kinds.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
 import { serverBusy } from "../tunnel/busy-reason.ts";
@@ -37,8 +38,8 @@ export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random">
   readonly plazaUrl: string;
   /** `ws://…/tunnel` or `wss://…/tunnel`, or undefined to connect without a relay. */
   readonly relayUrl?: string | undefined;
-  /** True if `plazaUrl` points to a website village. `relayUrl` is then ignored. */
-  readonly isOnWebsite?: boolean;
+  /** The kind of village to which `plazaUrl` points, if known. A website's ignores `relayUrl`. */
+  readonly villageKind?: VillageKind | undefined;
   /** The name of the nara that invited this nara. A new nara asks to join the inviter's village. */
   readonly invitedBy?: string | undefined;
   /** Opens a socket. Defaults to the global `WebSocket`, which Node 20 does not have. */
@@ -73,7 +74,7 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
   const { name, id } = identity;
   const { openSocket = (url, protocols) => new WebSocket(url, protocols) } = options;
   const plazaAt = (url: string) => createWebSocketPlaza({ url, openSocket });
-  if (options.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl));
+  if (options.villageKind === "website") return connectOnWebsite(plazaAt(plazaUrl));
   if (relayUrl === undefined) return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
   const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
   const { server, ...mesh } = createTunnelClient({
@@ -277,7 +278,7 @@ export function connectOnWebsite(plaza: Plaza, willTopic = lastWillTopic): Serve
     },
     mesh: {
       ...noRelay,
-      isOnWebsite: true,
+      villageKind: "website",
       setLastWill: (event = "") => link?.publish(willTopic, utf8(event), 0),
     },
   };

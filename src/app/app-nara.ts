@@ -1,12 +1,17 @@
 /**
  * Assembles the nara of a person: the protocol, all services of the app, and the view that pages
- * show. Hosts that need less, such as the library, pass their own selection to `createNara`.
+ * show. Hosts that need less, such as the library, run only some lists of service-list.ts.
  */
 import type { NaraDeps } from "../nara/nara.ts";
 import { provide, type Service } from "../nara/runtime/service.ts";
 import { type AppPortsOptions, hpkePort, provideAppPorts } from "./base/app-ports.ts";
 import type { Hpke } from "./base/hpke.ts";
-import { type AppService, appServices } from "./services/service-list.ts";
+import {
+  type AppService,
+  basicServices,
+  pageServices,
+  userDataServices,
+} from "./services/service-list.ts";
 import { createViewableNara, type ViewableNara } from "./view/viewable-nara.ts";
 
 export interface AppNaraDeps<Added extends Service = Service>
@@ -35,7 +40,9 @@ export const createAppNara = <Added extends Service = never>(
     services: [
       provideAppPorts(deps),
       provide(hpkePort, deps.hpke),
-      ...appServices,
+      ...basicServices,
+      ...userDataServices,
+      ...pageServices,
       ...(deps.services ?? []),
     ],
   });

@@ -1,8 +1,13 @@
 /** What a nara believes about each nara. The figures come from the functions of the Network page. */
 
-import type { Gate } from "../app/gate/gate.ts";
-import { listCloutMoments, listScoresAt } from "../app/services/own-clout/clout-history.ts";
+import { admitLedgerEvent } from "../app/activity/shown-activity.ts";
+import type { Judge } from "../app/gate/gate.ts";
+import type { Admitted } from "../app/gate/shown.ts";
+import { admitNamed } from "../app/outputs/naras.ts";
+import { resultRules } from "../app/outputs/outputs.ts";
+import { listCloutMoments } from "../app/services/own-clout/clout-history.ts";
 import { createCloutReports } from "../app/services/own-clout/clout-reports.ts";
+import { listScoresAt } from "../app/services/own-clout/clout-series.ts";
 import { giverOf, pointsFrom } from "../app/services/own-clout/opinions.ts";
 import { distances } from "../app/services/recall/details.ts";
 import { weighEvents } from "../app/services/recall/explanations.ts";
@@ -84,6 +89,9 @@ export interface Opinion {
   readonly points: number | undefined;
 }
 
+export const admitBeliefs = (beliefs: NaraBeliefs, judge: Judge) =>
+  admitNamed(beliefs, judge, { aura: judge.authorOf(beliefs).appearance.aura });
+
 /** Uptime grows and clout decays without any event. */
 const refreshIntervalMs = 10_000;
 const backoff = { firstMs: 500, maxMs: 60_000 };
@@ -145,22 +153,21 @@ export const beliefsService = builtInService({
     ledger.onAdd(refresh);
     ledger.onRemove(refresh);
     return {
-      explainClout(name: string): CloutExplanation {
+      explainClout(name: string, judge: Judge): Admitted<CloutExplanation> {
         if (typeof name !== "string") throw new TypeError("The name must be a string.");
         const terms = weighEvents(name, nara);
         return {
           points: sumPoints(terms),
           halfLifeS: projections.clout.halfLifeS,
-          reasons: terms.map(({ event, points, formulaPoints }) => ({
-            event: toLedgerEvent(ledger, event),
-            points,
-            formulaPoints,
-          })),
+          reasons: terms.flatMap(({ event, points, formulaPoints }) => {
+            const shown = admitLedgerEvent(toLedgerEvent(ledger, event), judge);
+            return shown ? { event: shown, points, formulaPoints } : [];
+          }),
         };
       },
-      cloutHistory(name: string, gate: Gate) {
+      cloutHistory(name: string, judge: Judge) {
         if (typeof name !== "string") throw new TypeError("The name must be a string.");
-        return listCloutMoments(name, gate, nara);
+        return resultRules.listCloutMoments(listCloutMoments(name, judge, nara), judge);
       },
       cloutAt(atMs: number) {
         if (!Number.isFinite(atMs)) throw new TypeError("The time must be in Unix milliseconds.");

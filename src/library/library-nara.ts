@@ -4,8 +4,6 @@
  */
 
 import type { PlazaWatchable } from "../adapters/server-time.ts";
-import { activityFeedService } from "../app/activity/feed.ts";
-import { networkActivityService } from "../app/activity/network-activity.ts";
 import {
   type DeviceStore,
   hpkePort,
@@ -14,28 +12,23 @@ import {
 } from "../app/base/app-ports.ts";
 import { hpke } from "../app/base/hpke.ts";
 import type { ServerApi } from "../app/base/server-api.ts";
+import { admitScores, admitTrace } from "../app/outputs/beliefs.ts";
+import { admitOutput, each, resultRules, viewRules } from "../app/outputs/outputs.ts";
 import { appearancesService } from "../app/services/appearances.ts";
-import { backupService } from "../app/services/backup.ts";
-import { connectivityService } from "../app/services/connectivity.ts";
 import { markEstablished } from "../app/services/established-name.ts";
 import { invitationTtlMs } from "../app/services/friends/contacts.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
-import { patsService } from "../app/services/friends/pats.ts";
 import { gateService } from "../app/services/gate.ts";
 import { naraCacheService } from "../app/services/nara-cache.ts";
-import { oneDeviceService } from "../app/services/one-device.ts";
 import type { CloutMoment } from "../app/services/own-clout/clout-history.ts";
 import { removalsService } from "../app/services/removals.ts";
-import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { basicServices, userDataServices } from "../app/services/service-list.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
-import { preferencesService } from "../app/services/user-data/preferences.ts";
-import { storedNoteService } from "../app/services/user-data/stored-note.ts";
 import { unreadableRecordsService } from "../app/services/user-data/unreadable-records.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
-import { liveViewsService } from "../app/view/live-views.ts";
-import { neighbourListService } from "../app/view/neighbour-list.ts";
 import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
 import type { PlazaView } from "../app/view/view.ts";
+import { viewServices } from "../app/view/viewable-nara.ts";
 import type { Failure } from "../nara/base/failure.ts";
 import { isolated } from "../nara/base/listeners.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
@@ -68,7 +61,7 @@ import type { DeliveryResult } from "../nara/services/history/service-events.ts"
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
-import { beliefsService, type CloutExplanation } from "./beliefs.ts";
+import { admitBeliefs, beliefsService, type CloutExplanation } from "./beliefs.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import {
@@ -284,27 +277,15 @@ export interface LibraryTransport {
 
 /** The services behind the library's API. Dreams, the album and the like exist only in the page. */
 const libraryServices = [
-  oneDeviceService,
-  naraCacheService,
-  appearancesService,
-  connectivityService,
-  deviceSyncService,
-  storedNoteService,
-  preferencesService,
-  friendsService,
-  patsService,
-  backupService,
-  unreadableRecordsService,
-  rockPaperScissorsService,
-  activityFeedService,
-  networkActivityService,
-  liveViewsService,
-  neighbourListService,
+  ...basicServices,
+  ...userDataServices,
+  ...viewServices,
   // The beliefs must learn of a change before the program's listeners, which may read them.
   beliefsService,
   eventsService,
 ] as const;
 type LibraryService = (typeof libraryServices)[number];
+const libraryViewRules = { ...viewRules, beliefs: each(admitBeliefs) };
 
 /** A program's nara approaches nobody on its own, until `setPreferences` allows it. */
 const quietPreferences = { ...defaultPreferences, teasesOthers: false, followsTrends: false };
@@ -390,7 +371,17 @@ export function createLibraryNara<Custom extends Service>(
   /** The views and results of custom services are the program's own, and do not pass the gate. */
   const builtIn = new Set<Service>(listServices(libraryServices));
   const snapshots = createViewSnapshots(nara, log, (service, name, value) =>
-    builtIn.has(service) ? toLibraryPart(name, gate.admitMember<NaraView>(name, value)) : value,
+    builtIn.has(service)
+      ? toLibraryPart(
+          name,
+          admitOutput<Omit<ViewsOf<ProtocolService | LibraryService>, "neighbours">>(
+            libraryViewRules,
+            name,
+            value,
+            gate.open(),
+          ),
+        )
+      : value,
   );
   gate.onChange(snapshots.notifyAll);
   const events = runtime.apiOf(eventsService);
@@ -553,9 +544,9 @@ export function createLibraryNara<Custom extends Service>(
     },
     events: runtime.events,
     follow: runtime.follow,
-    explainClout: (name) => gate.admit(runtime.apiOf(beliefsService).explainClout(name)),
-    cloutHistory: (name) => runtime.apiOf(beliefsService).cloutHistory(name, gate),
-    cloutAt: (atMs) => gate.admit({ scores: runtime.apiOf(beliefsService).cloutAt(atMs) }).scores,
+    explainClout: (name) => runtime.apiOf(beliefsService).explainClout(name, gate.open()),
+    cloutHistory: (name) => runtime.apiOf(beliefsService).cloutHistory(name, gate.open()),
+    cloutAt: (atMs) => admitScores(runtime.apiOf(beliefsService).cloutAt(atMs), gate.open()),
     on(name: Subject, listener: Listener) {
       events.subscribe(name, { listener, isOnce: false });
       return controls;
@@ -574,7 +565,7 @@ export function createLibraryNara<Custom extends Service>(
       watchTrace(
         nara,
         ports.clock,
-        isolated((batch) => listener(gate.admit(batch)), log),
+        isolated((batch) => listener(admitTrace(batch, gate.open())), log),
       ),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
@@ -586,7 +577,14 @@ export function createLibraryNara<Custom extends Service>(
   const present = (command: string, result: Result<unknown, Failure>) => {
     if (!builtInNames.includes(command)) return withCustomMessage(result);
     return result.ok
-      ? ok(gate.admitMember<ResultsOf<NaraCommands>>(command, result.value))
+      ? ok(
+          admitOutput<ResultsOf<CommandsOf<ProtocolService | LibraryService>>>(
+            resultRules,
+            command,
+            result.value,
+            gate.open(),
+          ),
+        )
       : withMessage(result as Result<unknown, BuiltInError>);
   };
   const methods = Object.fromEntries(

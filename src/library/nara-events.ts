@@ -7,6 +7,9 @@
 
 import * as v from "valibot";
 import { activityOf } from "../app/activity/event-activity.ts";
+import { admitEvent } from "../app/activity/shown-activity.ts";
+import { admitCard } from "../app/outputs/naras.ts";
+import { viewRules } from "../app/outputs/outputs.ts";
 import {
   findFriend,
   friendships,
@@ -291,8 +294,9 @@ function followMail(
   return {
     emitUnread(): void {
       for (const friend of listFriends(userData)) {
-        const card = gate.admitItem(friend.card);
-        if (card === undefined) continue;
+        const judge = gate.open();
+        if (!judge.correspondent(friend.card).hasPlace) continue;
+        const card = admitCard(friend.card, judge);
         for (const message of [...conversations.with(card.key).unread].sort(compareMessages))
           void emitMessage(card, message);
       }
@@ -331,7 +335,7 @@ function followPostcards(
   let knownIds = new Set<string>();
   postcards.onChange(() => {
     const current = postcards.views.postcards();
-    const { carriedCards, home } = gate.admit(current);
+    const { carriedCards, home } = viewRules.postcards(current, gate.open());
     const all: PostcardEvent[] = [
       // To listen for postcards is to open them, so nothing is folded.
       ...carriedCards.map(({ id, from: { name, key, role }, message, foldedMessage, hops }) => {
@@ -360,7 +364,7 @@ function followNeighbours(
   presence.onNeighbourChange(({ after: neighbour }) => {
     const { name, status } = neighbour;
     const key = keyring.keyOf(name);
-    if (!isOnline(neighbour) || !gate.admitItem({ name })) announced.delete(name);
+    if (!isOnline(neighbour) || !gate.open().mayName(name)) announced.delete(name);
     // Messages can be addressed to a neighbour only once its id and its extensions are known.
     else if (key && status.id && isSupportKnown(nara, neighbour) && !announced.has(name)) {
       announced.add(name);
@@ -376,7 +380,8 @@ function followTeases(nara: ServiceContext, gate: NaraGate, emitter: NaraEmitter
     // Skip the teases of earlier runs, which the nara fetches from its neighbours as history.
     if (tease.type !== "tease" || tease.target !== nara.me.name || tease.atMs < createdAtMs) return;
     const [name, key] = [tease.actor, nara.keyring.keyOf(tease.actor)];
-    const admitted = event.emitter === name && !tease.isHearsay && gate.admitItem(tease);
+    const admitted =
+      event.emitter === name && !tease.isHearsay && admitEvent(tease, gate.open(), {});
     if (key === undefined || !admitted) return;
     const { foldedReason: foldedText } = admitted;
     const text = englishJokeOf(admitted);

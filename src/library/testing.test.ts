@@ -194,3 +194,21 @@ test.each([0, 1])(
     });
   },
 );
+
+test("no handler gets a blocked nara's broadcast until the block is lifted", async () => {
+  const { network, alice, bob, reaches } = await startTwo();
+  for (const isBlocked of [true, false]) {
+    expect((await network.run(alice.block(bob.key, bob.name, isBlocked))).ok).toBe(true);
+    expect(await reaches(bob, alice)).toBe(!isBlocked);
+  }
+});
+
+test("a program's cooldown for teases outlasts its restart", async () => {
+  const { network, alice, bob } = await startTwo();
+  expect((await network.run(alice.tease(bob.name))).ok).toBe(true);
+  const restarted = await network.restart(alice);
+  await network.clock.pass({ seconds: 5 });
+  expect(await network.run(restarted.tease(bob.name))).toMatchObject({
+    error: { code: "tease-cooldown" },
+  });
+});

@@ -1,14 +1,19 @@
 /** Connects the web API to the services of a running nara. */
+
 import { createLogger } from "./base/ports.ts";
+import { namesIn, type SyncEvent } from "./events/sync-event.ts";
+import { founderOf } from "./identity/appearance.ts";
+import { readerWhere } from "./ledger/queries.ts";
 import type { Postcard } from "./mesh/wire/protocol.ts";
 import type { WebApiFactory } from "./nara-requests.ts";
+import type { Neighbour } from "./neighbours/neighbour.ts";
+import type { NaraStatus } from "./neighbours/status.ts";
 import { postcardsService } from "./services/postcards/postcards.ts";
 import { hopsOf } from "./services/postcards/signature-chain.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { stashService } from "./services/stash/stash.ts";
 import type { WebApiDeps } from "./web-api/route.ts";
 import { createWebApi } from "./web-api/web-api.ts";
-import { withoutRemoved } from "./web-api/without-removed.ts";
 
 export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const { ports, runtime, settings, workBudget } = nara;
@@ -16,8 +21,6 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const postcards = runtime.apiOf(postcardsService);
   const stash = runtime.apiOf(stashService);
   const presence = runtime.apiOf(presenceService);
-  const { neighbour, neighbours } = presence;
-  const status = () => presence.own.status();
   // The user keeps its postcards, but their hops show when each carrier was online. A resident writes
   // only for an audience, whom it may name.
   const isForgotten = (card: Postcard): boolean =>
@@ -26,17 +29,64 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
         ? runtime.hazyPast.hasExpired(Number(timestamp) * 1000)
         : runtime.hazyPast.hasForgotten([nara], Number(timestamp) * 1000),
     );
-  const journeys = () => postcards.home().filter((card) => !isForgotten(card));
-  const state = { ledger, projections, lives, neighbour, neighbours, journeys, status };
+  // A resident stores what concerns a blocked nara, for an unblock, but shows none of it.
   const isRemoved = (name: string): boolean =>
     runtime.isBlocked(name) || (ports.erasures?.has(name) ?? false);
+  const isShown = (event: SyncEvent): boolean => !namesIn(event).some(isRemoved);
+  const shownOf = (byName: ReadonlyMap<string, number>) =>
+    new Map([...byName].filter(([name]) => !isRemoved(name)));
+  /** A removed nara gets the response for a name that nobody has. */
+  const masked = (name: string): string => (isRemoved(name) ? "" : name);
+  /** A trend is named after its founder. */
+  const shownStatus = (status: NaraStatus): NaraStatus =>
+    status.trend && isRemoved(founderOf(status.trend))
+      ? { ...status, trend: "", trendEmoji: "" }
+      : status;
+  const shownNeighbour = (one: Neighbour | undefined): Neighbour[] =>
+    one && !isRemoved(one.name) ? [{ ...one, status: shownStatus(one.status) }] : [];
+  const { clout, teases } = projections;
   const deps: WebApiDeps = {
     ...ports,
     logger: createLogger(ports.log, "web-api"),
     workBudget,
     me: runtime.me,
     keyring,
-    ...(ports.isBlocked ? withoutRemoved(state, isRemoved) : state),
+    status: () => shownStatus(presence.own.status()),
+    neighbour: (name) => shownNeighbour(presence.neighbour(name))[0],
+    neighbours: () => presence.neighbours().flatMap(shownNeighbour),
+    journeys: () =>
+      postcards
+        .home()
+        .filter((card) => !isForgotten(card) && !hopsOf(card).some((hop) => isRemoved(hop.nara))),
+    ledger: {
+      ...ledger,
+      ...readerWhere(ledger, isShown),
+      get: (id) => [ledger.get(id)].find((event) => event && isShown(event)),
+      events: () => ledger.events().filter(isShown),
+      onAdd: (listener) => ledger.onAdd((added) => isShown(added.event) && listener(added)),
+    },
+    lives: {
+      names: () => lives.names().filter((name) => !isRemoved(name)),
+      lifeOf: (name) => lives.lifeOf(masked(name)),
+      trustedEventsAbout: (name) => lives.trustedEventsAbout(masked(name)),
+    },
+    projections: {
+      roundTrips: projections.roundTrips,
+      clout: {
+        scores: (atS) => shownOf(clout.scores(atS)),
+        scoreOf: (name, atS) => clout.scoreOf(masked(name), atS),
+      },
+      teases: {
+        givenByName: () => shownOf(teases.givenByName()),
+        receivedByName: () => shownOf(teases.receivedByName()),
+        topPartnersOf(name) {
+          const { from, to } = teases.topPartnersOf(name);
+          const shown = (partner: typeof from) =>
+            partner && isRemoved(partner.name) ? undefined : partner;
+          return { from: shown(from), to: shown(to) };
+        },
+      },
+    },
     tierOf: runtime.trust.tierOf,
     life: () => presence.own.life(),
     barrio: () => presence.own.barrio(),

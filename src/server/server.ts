@@ -23,7 +23,6 @@ import { publicAddressFilterOf, resolveHost } from "../relay/mesh/egress-policy.
 import { createRelay } from "../relay/mesh/relay.ts";
 import { addressesOf, type ListeningRelay } from "../relay/process/banner.ts";
 import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
-import { firstVillage } from "../tunnel/handshake.ts";
 import { openBlocklist } from "./access/blocklist.ts";
 import { openRemovals } from "./access/removals.ts";
 import { isServerRunning, serveStatus } from "./admin/status.ts";
@@ -50,9 +49,11 @@ import { createStoredNames } from "./store/stored-names.ts";
 import { tables } from "./store/tables.ts";
 import { upgradeFormat } from "./store/upgrade-format.ts";
 import { createTunnelHooks } from "./tunnel-hooks.ts";
+import { createVillageAssignments } from "./villages/assignments.ts";
 import { openBridge } from "./villages/bridge.ts";
-import { createTcpServer, labelOf } from "./villages/village-plaza.ts";
-import { createVillageAssignments, createVillages } from "./villages/villages.ts";
+import { labelOf, numbered } from "./villages/village-id.ts";
+import { createTcpServer } from "./villages/village-plaza.ts";
+import { createVillages } from "./villages/villages.ts";
 import { findDomains, withoutWww } from "./web/domains.ts";
 import { openPatCounter } from "./web/embed-routes.ts";
 import { createServerPages } from "./web/server-pages.ts";
@@ -160,7 +161,7 @@ async function startComponents(
     occupancy,
     websites: embedOn.map((website) => withoutWww(new URL(website).hostname)),
     uplinkOf: (village) =>
-      (village === firstVillage ? uplink : undefined) ??
+      (village.kind === "first" ? uplink : undefined) ??
       (isInCluster ? openBridge(bus, labelOf(village)) : undefined),
   });
   atStop(villages.stop);
@@ -186,7 +187,8 @@ async function startComponents(
   const recentGuests = openRecentGuests(shared);
   atStop(recentGuests.stop);
   const otherRelays = createClusterRelays(shared);
-  const onArrival = (nara: NaraInVillage) => villages.plazaOf(nara.village)?.lastWills.cancel(nara);
+  const onArrival = (nara: NaraInVillage) =>
+    villages.plazaOf(numbered(nara.village))?.lastWills.cancel(nara);
   const relay = createRelay(
     { ...shared, plaza: villages.first, uplink, otherRelays, onArrival },
     options,

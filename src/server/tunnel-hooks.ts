@@ -20,7 +20,7 @@ import type { Erasures } from "./erasure/erasures.ts";
 import type { DailyQuota } from "./store/capacity.ts";
 import type { Store } from "./store/store.ts";
 import { tables } from "./store/tables.ts";
-import type { VillageAssignments } from "./villages/villages.ts";
+import type { VillageAssignments } from "./villages/assignments.ts";
 
 interface TunnelHooksDeps {
   readonly clock: Clock;

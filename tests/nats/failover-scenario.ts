@@ -298,7 +298,7 @@ function startGuest(server: string) {
     random,
     keyPair: crypto.keyPair(identity.soul.seed),
     plazaUrl: socketUrl("mqtt/blog.example", server),
-    isOnWebsite: true,
+    villageKind: "website",
     openSocket: (url, protocols) => new Socket(url, protocols) as unknown as WebSocket,
   });
   const ports = { clock, random, crypto, log: () => {}, ...connection };

@@ -2,6 +2,7 @@
  * Plants markers in every text field that a nara can write, and finds them again in any data. The
  * fields come from the zero values of the codecs, so a new field gets a marker by itself.
  */
+
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { directMail } from "../../src/app/base/direct-mail.ts";
 import { fullCodeOf, parseFullCode } from "../../src/app/services/friends/invitation.ts";
@@ -19,6 +20,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
+import { journeyPayload } from "../../src/nara/services/postcards/journeys.ts";
 import { newPostcard, withHop } from "../../src/nara/services/postcards/signature-chain.ts";
 import { encodeHowdy, howdyText, howdyTopic } from "../../src/nara/services/presence/howdy.ts";
 import {
@@ -221,7 +223,17 @@ export function createPlanter(author: AppNara, plaza: InMemoryPlaza, mark: Mark)
       const draft = newSyncEvent("social", clock.nowNs(), { ...payload, reason: mark("tease") });
       return client.sendEvent(target, signSyncEvent(draft, me.name, keyPair));
     },
-    postcard: () => author.sendPostcard(mark("postcard")),
+    /** Its text begins like a resident's welcome, but names nobody. */
+    postcard: () => author.sendPostcard(`spring is here. ${mark("postcard")}`),
+    /** Tells `to` that it has carried a postcard that `to` has not seen. */
+    carry(writer: string, to: string) {
+      const draft = newSyncEvent(
+        "social",
+        clock.nowNs(),
+        journeyPayload(me.name, writer, "journey-pass"),
+      );
+      return client.sendEvent(to, signSyncEvent(draft, me.name, keyPair));
+    },
     /** Sends a postcard that it claims to have carried. */
     forward(to: string) {
       const own = newPostcard(me.name, "", clock.nowNs());

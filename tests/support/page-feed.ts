@@ -1,6 +1,10 @@
 /** What a page receives from its nara, as the host (worker/host/host.ts) passes it on. */
+
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { pageCacheService } from "../../src/app/device/page-cache.ts";
+import type { Judge } from "../../src/app/gate/gate.ts";
+import { admitTrace } from "../../src/app/outputs/beliefs.ts";
+import { admitDelta, admitOutput, admitView, resultRules } from "../../src/app/outputs/outputs.ts";
 import { gateService } from "../../src/app/services/gate.ts";
 import { pageNeighboursService } from "../../src/app/view/page-neighbours.ts";
 import { type TraceBatch, watchTrace } from "../../src/app/view/trace-view.ts";
@@ -13,12 +17,12 @@ export const pageServices = [pageCacheService, pageNeighboursService];
 
 export function openPageFeed(nara: AppNara, clock: Clock) {
   const gate = nara.runtime.apiOf(gateService);
-  const snapshot = () => gate.admit(nara.view());
-  let followed = snapshot();
+  const snapshot = () => admitView(nara.view(), gate.open());
+  let followed: ReturnType<AppNara["view"]> = snapshot();
   const trace: TraceBatch[] = [];
-  nara.watch((delta) => (followed = withDelta(followed, gate.admit(delta))));
+  nara.watch((delta) => (followed = withDelta(followed, admitDelta(delta, gate.open()))));
   gate.onChange(() => (followed = snapshot()));
-  watchTrace(nara, clock, (batch) => trace.push(gate.admit(batch)));
+  watchTrace(nara, clock, (batch) => trace.push(admitTrace(batch, gate.open())));
   return {
     /** The view of a page that opens now. */
     snapshot,
@@ -28,7 +32,10 @@ export function openPageFeed(nara: AppNara, clock: Clock) {
     takeTrace: () => trace.splice(0),
     async run(command: string, args: readonly unknown[]) {
       const result = await nara.runtime.commands.get(command)!.run(args);
-      return result.ok ? ok(gate.admitMember<unknown>(command, result.value)) : result;
+      return result.ok ? ok(admitResult(command, result.value, gate.open())) : result;
     },
   };
 }
+
+export const admitResult = <Value>(command: string, value: Value, judge: Judge) =>
+  admitOutput<object>(resultRules, command, value, judge) as Value;

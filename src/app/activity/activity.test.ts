@@ -17,6 +17,7 @@ import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { sampleFriend } from "../../ui/testing/sample-friends.ts";
 import { samplePostcard } from "../../ui/testing/sample-postcard.ts";
 import { sampleNeighbour } from "../../ui/testing/sample-view.ts";
+import { admitView } from "../outputs/outputs.ts";
 import { listMailActivities } from "../services/friends/mail-activity.ts";
 import { gateService } from "../services/gate.ts";
 import { toActivity } from "./event-activity.ts";
@@ -93,7 +94,7 @@ test("the feed retains the newest hundred activities, and the newest fifty perso
 test("activities of a blocked nara are omitted", async () => {
   const nara = await naraWith([social("fox", "wave"), social("owl", "wave")]);
   await unwrap(nara.block(keyOf("fox"), "fox", true));
-  const { activities } = nara.runtime.apiOf(gateService).admit(nara.view());
+  const { activities } = admitView(nara.view(), nara.runtime.apiOf(gateService).open());
   expect(activities).toMatchObject([{ actor: "owl" }]);
 });
 

@@ -50,8 +50,6 @@ export interface AppPorts {
   readonly server: ServerApi;
   /** Under the policy `hidden`, the nara neither sends nor accepts friend requests. */
   readonly strangerPolicy: PolicySource;
-  /** Whether the nara is in a website village, about whose guests it stores nothing. Default: false. */
-  readonly isOnWebsite: boolean;
   /**
    * Called when another device has opened the same soul more recently. The callback must make the
    * nara stop with `stopWithoutChau`. If undefined, the nara ignores other devices.
@@ -82,7 +80,6 @@ export const provideAppPorts = ({
   unreadable = Promise.resolve([]),
   server = noServer,
   strangerPolicy = { current: () => defaultStrangerPolicy, onChange: () => () => {} },
-  isOnWebsite = false,
   onReplaced,
   onSignedOut = () => {},
   deviceKind = {},
@@ -92,7 +89,6 @@ export const provideAppPorts = ({
     unreadable,
     server,
     strangerPolicy,
-    isOnWebsite,
     onReplaced,
     onSignedOut,
     deviceKind,

@@ -101,10 +101,14 @@ export const albumItemsFromActivities = (
     if (activity.type === "game")
       return activity.isPlayedByUser && !activity.mail ? createGameItem(activity, view) : [];
     if (activity.type === "postcard-carried") {
-      const { id, atMs, message, from, answer: stamp } = activity.card;
+      const { id, atMs, message, from, addressee, answer: stamp } = activity.card;
       if (stamp === undefined) return [];
       const reply = { from: myName, to: from.name, stamp };
-      return { ...createStampItem(id, atMs, message, reply, view), authorKey: from.key };
+      return {
+        ...createStampItem(id, atMs, message, reply, view),
+        authorKey: from.key,
+        ...(addressee && { addressee }),
+      };
     }
     if (activity.type !== "stamp") return [];
     // To prevent flooding of the album, a reply counts only if its sender has signed one of the

@@ -15,8 +15,8 @@ export const arrivalService = builtInService({
   setup(nara) {
     let hasArrived = false;
     nara.plaza.onOpen(() => {
-      // A website village always has residents, but no relay that would list them.
-      const hasResidents = nara.mesh.isOnWebsite || nara.mesh.bootstrapPeers().length > 0;
+      const { mesh } = nara;
+      const hasResidents = !mesh.villageRules().hasMesh || mesh.bootstrapPeers().length > 0;
       if (!hasArrived && hasResidents) nara.heyThereNeeded.notify();
       hasArrived = true;
     });

@@ -1,24 +1,25 @@
 /** What only a page needs of the nara cache. */
+
 import * as v from "valibot";
 import { err, ok } from "../../nara/base/result.ts";
+import { appearanceIn } from "../../nara/identity/appearance.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
-import { appPorts } from "../base/app-ports.ts";
 import { parsePageCache } from "../services/cached-naras.ts";
 import { naraCacheService } from "../services/nara-cache.ts";
 
 export const pageCacheService = builtInService({
   name: "page-cache",
-  needs: { cache: naraCacheService, ports: appPorts },
-  setup(nara, { cache, ports }) {
-    const records = ports.isOnWebsite ? new Map<string, never>() : cache.records;
+  needs: { cache: naraCacheService },
+  setup(nara, { cache }) {
+    const records = cache.recordsOfVillage;
     cache.onChange(nara.viewChanged);
     return {
       views: {
         /** The residents that this device has met, so that they have names and faces from the start. */
         knownResidents: () =>
-          [...records.values()].flatMap(({ name, publicKey, id, aura, personality, character }) =>
-            character ? { name, publicKey, id, aura, personality, character } : [],
+          [...records.values()].flatMap(({ name, publicKey, character, ...record }) =>
+            character ? { name, publicKey, character, ...appearanceIn(record) } : [],
           ),
       },
       commands: {

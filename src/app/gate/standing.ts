@@ -66,13 +66,16 @@ export interface Visibility {
   readonly text: "shown" | "folded" | "removed";
 }
 
+const visibilities = {
+  shown: { place: "yes", showsNickname: true, text: "shown" },
+  folded: { place: "yes", showsNickname: true, text: "folded" },
+  hidden: { place: "if-generated", showsNickname: false, text: "removed" },
+  absent: { place: "no", showsNickname: false, text: "removed" },
+} as const satisfies Record<string, Visibility>;
+
 export function visibilityOf(standing: Standing, policy: StrangerPolicy): Visibility {
-  if (standing === "blocked" || standing === "deleted")
-    return { place: "no", showsNickname: false, text: "removed" };
-  const applied = standing === "stranger" ? policy : "shown";
-  return applied === "hidden"
-    ? { place: "if-generated", showsNickname: false, text: "removed" }
-    : { place: "yes", showsNickname: true, text: applied };
+  if (standing === "blocked" || standing === "deleted") return visibilities.absent;
+  return visibilities[standing === "stranger" ? policy : "shown"];
 }
 
 /** A friend keeps the letters of a deleted nara. */

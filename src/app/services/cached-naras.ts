@@ -6,8 +6,9 @@
 
 import * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
+import { appearanceEntries } from "../../nara/identity/appearance-schema.ts";
+import { kindByFlair, type NaraKind } from "../../nara/identity/nara-kind.ts";
 import type { DeviceStore } from "../base/app-ports.ts";
-import { appearanceEntries } from "../base/appearance-schema.ts";
 import { characters } from "../base/characters.ts";
 import type { NaraReference } from "../gate/standing.ts";
 
@@ -25,6 +26,9 @@ const cachedNaraSchema = v.object({
   lastSeenAtMs: v.optional(finite, 0),
 });
 export type CachedNara = v.InferOutput<typeof cachedNaraSchema>;
+
+export const kindOfRecord = (record: CachedNara): NaraKind =>
+  record.character === undefined ? kindByFlair(record) : "resident";
 
 /** A nara retains an absent neighbour for as long (nara/life/lives.ts). */
 const maxAbsenceMs = 7 * 86_400_000;

@@ -2,14 +2,14 @@
 
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
-import { browserBadge } from "../../nara/identity/flair.ts";
 import { intervalAt } from "../../nara/life/own-offline-intervals.ts";
 import { builtInService, type Service } from "../../nara/runtime/service.ts";
-import { presenceService } from "../../nara/services/presence/presence.ts";
 import { socialService, type TargetValidator } from "../../nara/services/social/social.ts";
+import { admitLedgerEvent, admitServiceEvent } from "../activity/shown-activity.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { createGate, type Gate } from "../gate/gate.ts";
 import { type NaraReference, type Standing, standingOf } from "../gate/standing.ts";
+import { kindOfRecord } from "./cached-naras.ts";
 import { naraCacheService } from "./nara-cache.ts";
 import { type Contacts, findTies, type TiesSource } from "./ties.ts";
 
@@ -32,12 +32,11 @@ export const gateService: Service<GateApi> = builtInService({
   needs: {
     cache: naraCacheService,
     ports: appPorts,
-    presence: presenceService,
     social: socialService,
   },
   setup(
-    { me, keyring, lives, mesh, eventGate },
-    { cache, presence, social, ports: { strangerPolicy, isOnWebsite } },
+    { me, directory, keyring, lives, mesh, eventGate },
+    { cache, social, ports: { strangerPolicy } },
   ) {
     const { changes } = eventGate;
     let source: TiesSource = {
@@ -57,17 +56,25 @@ export const gateService: Service<GateApi> = builtInService({
 
     /** Residents describe the absent naras. Without them, an undescribed nara may be a Go nara. */
     const isPerson = (name: string): boolean => {
-      const known = [presence.neighbour(name)?.status, cache.records.get(name)];
-      if (known.some((nara) => nara?.flair.includes(browserBadge))) return true;
-      if (known.some((nara) => nara?.aura.primary)) return false;
-      return isOnWebsite || source.residents?.length !== 0 || !lives.mayBeGoNara(name);
+      const [record, known] = [cache.records.get(name), directory.kindOf(name)];
+      const kind = known === "unknown" && record ? kindOfRecord(record) : known;
+      if (kind !== "unknown") return kind === "person";
+      const hasResidents = !mesh.villageRules().hasMesh || source.residents?.length !== 0;
+      return hasResidents || !lives.mayBeGoNara(name);
     };
     const wasThereAt = (atMs: number): boolean =>
       intervalAt(lives.inputOf(me.name).context.offlineIntervals, atMs) === undefined;
 
     const deps = { policy: strangerPolicy.current, tiesOf };
     const gate = createGate(deps);
-    eventGate.openBatch = gate.openBatch;
+    eventGate.open = () => {
+      const judge = gate.open();
+      return {
+        admitEvent: (event) => admitLedgerEvent(event, judge),
+        admitServiceEvent: (event) => admitServiceEvent(event, judge),
+      };
+    };
+    eventGate.isBlocked = (name, key) => standingOf(tiesOf({ name, key })) === "blocked";
     social.setTargetValidator(validateRecipient);
 
     cache.onRemoval(() => changes.notify());

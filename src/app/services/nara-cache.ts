@@ -20,7 +20,8 @@
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import { browserBadge } from "../../nara/identity/flair.ts";
+import { appearanceIn } from "../../nara/identity/appearance.ts";
+import { browserBadge } from "../../nara/identity/nara-kind.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { builtInService, type Service, type ServiceContext } from "../../nara/runtime/service.ts";
 import { historyService } from "../../nara/services/history/history.ts";
@@ -44,6 +45,8 @@ export interface NaraCache {
   /** Resolves when the store has been read, or the attempt has failed. */
   load(): Promise<void>;
   readonly records: ReadonlyMap<string, CachedNara>;
+  /** Like `records`, but empty in a website village, where none of these naras lives. */
+  readonly recordsOfVillage: ReadonlyMap<string, CachedNara>;
   readonly removals: ReadonlyMap<string, Removal>;
   /** Adds records for the names that have none. Resolves with whether they were stored. */
   adopt(records: readonly CachedNara[]): Promise<boolean>;
@@ -69,8 +72,9 @@ const sightingStepMs = 300_000;
 export const naraCacheService: Service<NaraCache> = builtInService({
   name: "nara-cache",
   needs: { ports: appPorts, presence: presenceService, history: historyService },
-  setup(nara, { ports: { device, isOnWebsite }, presence, history }) {
+  setup(nara, { ports: { device }, presence, history }) {
     const { directory } = nara;
+    const { isRemembered } = nara.mesh.villageRules();
     const nowMs = (): number => msOf(nara.clock.nowNs());
     const records = new Map<string, CachedNara>();
     const removals = indexRemovals();
@@ -98,7 +102,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
 
     const restore = (record: CachedNara): void => {
       records.set(record.name, record);
-      if (!isOnWebsite) directory.offerAppearance(record, "cache");
+      if (isRemembered) directory.offerAppearance(record, "cache");
       changes.notify(record.name);
     };
 
@@ -128,7 +132,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
     /** Invariants 1, 2, 4 and 7. */
     const isObsolete = ({ name, publicKey, character }: CachedNara): boolean => {
       if (isDeleted(name, publicKey)) return true;
-      if (isOnWebsite) return false;
+      if (!isRemembered) return false;
       const neighbour = presence.neighbour(name);
       if (neighbour !== undefined) return neighbour.status.publicKey !== publicKey;
       return isVillageListed && character === undefined && !retainedKeys.has(publicKey);
@@ -139,7 +143,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
       if (!store.isLoaded()) return;
       const [stored, neighbour] = [records.get(name), presence.neighbour(name)];
       if (stored !== undefined && isObsolete(stored)) setRecord(name, undefined);
-      if (neighbour === undefined || isOnWebsite) return;
+      if (neighbour === undefined || !isRemembered) return;
       const [before, key] = [records.get(name), neighbour.status.publicKey];
       if (isDeleted(name, key) || !(before || isOnline(neighbour) || retainedKeys.has(key))) return;
       const after = recordOf(nara, neighbour, before);
@@ -182,6 +186,7 @@ export const naraCacheService: Service<NaraCache> = builtInService({
     return {
       load: store.load,
       records,
+      recordsOfVillage: isRemembered ? records : new Map(),
       removals: removals.byId,
       async adopt(adopted: readonly CachedNara[]) {
         await store.load();
@@ -216,7 +221,7 @@ function recordOf(
   before: CachedNara | undefined,
 ): CachedNara {
   const { name, status, life } = neighbour;
-  const { publicKey, id, aura, personality, nickname } = status;
+  const { publicKey, nickname } = status;
   const residents = mesh.bootstrapPeers();
   const character = trust.tierOf(name) === "bootstrap" ? findCharacter(residents, name) : undefined;
   // The time of the last sighting also dates the nickname, so hearsay alone must not advance it.
@@ -229,9 +234,7 @@ function recordOf(
   return {
     name,
     publicKey,
-    id,
-    aura,
-    personality,
+    ...appearanceIn(status),
     flair: status.flair.includes(browserBadge) ? browserBadge : "",
     nickname,
     character: residents.length > 0 ? character : before?.character,

@@ -1,4 +1,15 @@
-/** The services that a person's nara runs on top of the protocol. Pages import only their types. */
+/**
+ * The app's services, and the hosts that run them. Pages import only their types.
+ *
+ * | list | a website's guest | the library | a page |
+ * |---|---|---|---|
+ * | `basicServices` | yes | yes | yes |
+ * | `userDataServices` | | yes | yes |
+ * | `pageServices` | | | yes |
+ *
+ * They are separate lists, so that a host's bundle has only its own. Services start in this order,
+ * and stop in reverse order.
+ */
 
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import type { ProtocolService } from "../../nara/services/service-list.ts";
@@ -10,6 +21,7 @@ import { dreamsService } from "./dreams/dreams.ts";
 import { presentsService } from "./dreams/presents.ts";
 import { friendsService } from "./friends/friends.ts";
 import { patsService } from "./friends/pats.ts";
+import { gateService } from "./gate.ts";
 import { memoryService } from "./memory/memory.ts";
 import { naraCacheService } from "./nara-cache.ts";
 import { notificationsService } from "./notifications.ts";
@@ -29,37 +41,47 @@ import { storedNoteService } from "./user-data/stored-note.ts";
 import { teaseCooldownsService } from "./user-data/tease-cooldowns.ts";
 import { unreadableRecordsService } from "./user-data/unreadable-records.ts";
 
-/** Services start in this order, and stop in reverse order. */
-export const appServices = [
+export const basicServices = [
   oneDeviceService,
   naraCacheService,
-  appearancesService,
-  ownCloutService,
-  pastCloutService,
+  gateService,
   connectivityService,
-  memoryService,
-  recallService,
+  rockPaperScissorsService,
+] as const;
+
+export const userDataServices = [
+  appearancesService,
   deviceSyncService,
   storedNoteService,
   preferencesService,
-  recoveryKeysService,
   friendsService,
   patsService,
+  teaseCooldownsService,
+  backupService,
+  unreadableRecordsService,
+] as const;
+
+export const pageServices = [
+  ownCloutService,
+  pastCloutService,
+  memoryService,
+  recallService,
+  recoveryKeysService,
   dreamsService,
   albumService,
   plantService,
   readGesturesService,
-  teaseCooldownsService,
   presentsService,
-  backupService,
-  unreadableRecordsService,
   abuseReportsService,
   notificationsService,
   deviceListService,
-  rockPaperScissorsService,
 ] as const;
 
-export type AppService = (typeof appServices)[number];
+export type AppService = (
+  | typeof basicServices
+  | typeof userDataServices
+  | typeof pageServices
+)[number];
 type ListedService = ProtocolService | AppService;
 export type ServiceViews = ViewsOf<ListedService>;
 export type ServiceCommands = CommandsOf<ListedService>;

@@ -1,7 +1,8 @@
+import { createGate } from "../gate/gate.ts";
 import type { NaraGate } from "../services/gate.ts";
 
-/** A gate that admits everything as it is. */
-export const openGate: Pick<NaraGate, "onChange" | "openBatch"> = {
+/** A gate that shows everybody. */
+export const openGate: Pick<NaraGate, "onChange" | "open"> = {
+  ...createGate({ policy: () => "shown", tiesOf: () => ({}) }),
   onChange: () => () => {},
-  openBatch: () => (item) => item,
 };

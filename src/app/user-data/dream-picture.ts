@@ -3,8 +3,10 @@
  * the picture is the data needed to draw that dream. Pictures are stored in the album and attached
  * to letters.
  */
+
 import * as v from "valibot";
-import type { Aura, Personality } from "../../nara/identity/appearance.ts";
+import type { Appearance } from "../../nara/identity/appearance.ts";
+import { checkedAppearanceEntries } from "../../nara/identity/appearance-schema.ts";
 
 /**
  * The data needed to draw a dream.
@@ -24,25 +26,15 @@ export interface DreamPicture {
  *
  * @category View
  */
-export interface Portrait {
+export interface Portrait extends Appearance {
   name: string;
-  id: string;
-  aura: Aura;
-  personality: Personality;
 }
 
 export const maxCompanions = 2;
 
 const shortText = v.pipe(v.string(), v.maxLength(100));
-const colour = v.pipe(v.string(), v.regex(/^#[0-9a-f]{6}$/i));
-const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 
-export const portraitSchema = v.object({
-  name: shortText,
-  id: shortText,
-  aura: v.object({ primary: colour, secondary: colour }),
-  personality: v.object({ agreeableness: trait, sociability: trait, chill: trait }),
-});
+export const portraitSchema = v.object({ name: shortText, ...checkedAppearanceEntries() });
 
 export const dreamPictureSchema = v.object({
   place: shortText,

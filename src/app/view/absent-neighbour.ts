@@ -1,17 +1,14 @@
 /** What the worker and the page both know about neighbours that have not described themselves. */
+
+import { type Appearance, appearanceIn } from "../../nara/identity/appearance.ts";
+import { browserBadge } from "../../nara/identity/nara-kind.ts";
 import type { FriendProfile } from "../services/friends/current-card.ts";
 import type { NaraAppearance, NeighbourView } from "./view.ts";
-
-/**
- * The emoji in the flair of a nara that runs in a browser (docs/reference/differences.md,
- * Extensions).
- */
-export const browserBadge = "🪟";
 
 /** The default values for a nara that is not among the nara's neighbours. */
 export const absentNeighbour: Omit<
   NeighbourView,
-  "name" | "publicKey" | "id" | "aura" | "personality" | "nickname" | "flair"
+  keyof Appearance | "name" | "publicKey" | "kind" | "nickname" | "flair"
 > = {
   online: "OFFLINE",
   barrio: { name: "", emoji: "" },
@@ -41,12 +38,13 @@ export const isPersonalityKnown = ({ personality }: Pick<NaraAppearance, "person
 
 /** Converts a friend to an entry of the list. `listed` adds to it only if it is the same nara. */
 export function asNeighbour(friend: FriendProfile, listed?: NeighbourView): NeighbourView {
-  const { key: publicKey, name, id, aura, personality, nickname, elsewhere } = friend;
+  const { key: publicKey, name, nickname, elsewhere } = friend;
   const known = listed?.publicKey === publicKey && elsewhere === null ? listed : undefined;
-  // A card has no flair.
-  const flair = known?.flair || known?.version ? known.flair : browserBadge;
+  // A card has no flair, and most friends are people.
+  const { kind, flair } =
+    known && known.kind !== "unknown" ? known : ({ kind: "person", flair: browserBadge } as const);
   const online = elsewhere === "awake" ? "ONLINE" : "OFFLINE";
-  const profile = { name, publicKey, id, aura, personality, nickname, flair };
+  const profile = { name, publicKey, ...appearanceIn(friend), nickname, kind, flair };
   return { ...absentNeighbour, online, ...friend.hat, ...known, ...profile };
 }
 

@@ -7,6 +7,7 @@
  * fields that do not apply to an item's kind are 0 or "".
  */
 
+import { appearanceIn } from "../../nara/identity/appearance.ts";
 import type { ActivityOf } from "../activity/activity.ts";
 import { firstCharacter } from "../activity/journeys.ts";
 import { compareHands, type GameResult, handIcons, hands } from "../base/hands.ts";
@@ -165,9 +166,7 @@ const markOf = (name: string, stamp: string, { me, neighbours }: AlbumNaras): Ma
 };
 const noAura: Aura = { primary: "", secondary: "" };
 
-const appearanceOf = ({ name, id, aura, personality }: NaraAppearance): AlbumItem["nara"] => ({
-  name,
-  id,
-  aura,
-  personality,
+const appearanceOf = (nara: NaraAppearance): AlbumItem["nara"] => ({
+  name: nara.name,
+  ...appearanceIn(nara),
 });

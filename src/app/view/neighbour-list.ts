@@ -1,24 +1,13 @@
-/**
- * Provides the view `neighbours`: the known naras of the village. The directory has already given
- * each neighbour its appearance. The nara cache adds sleepers:
- *
- * | who knows the naras that are away | the list also has |
- * |---|---|
- * | `residents` | nobody |
- * | `device` | the people that this device has seen within a week |
- * | `offline` | these, and the residents, which are presumably still online |
- */
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { browserBadge } from "../../nara/identity/flair.ts";
+import { appearanceIn } from "../../nara/identity/appearance.ts";
 import { isHeardSinceConnecting, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 import { socialService } from "../../nara/services/social/social.ts";
-import { appPorts } from "../base/app-ports.ts";
 import { characterName, findCharacter } from "../base/characters.ts";
 import { directMail } from "../base/direct-mail.ts";
-import { type CachedNara, isRecent } from "../services/cached-naras.ts";
+import { type CachedNara, isRecent, kindOfRecord } from "../services/cached-naras.ts";
 import { connectivityService } from "../services/connectivity.ts";
 import { naraCacheService } from "../services/nara-cache.ts";
 import { challenge } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
@@ -30,7 +19,6 @@ export const villageNeeds = {
   cache: naraCacheService,
   connectivity: connectivityService,
   history: historyService,
-  ports: appPorts,
   presence: presenceService,
   social: socialService,
 };
@@ -65,9 +53,9 @@ export function followVillage(
   needs: VillageNeeds,
   onChange: (name: string) => void,
 ): Village {
-  const { cache, connectivity, history, ports, presence, social } = needs;
+  const { cache, connectivity, history, presence, social } = needs;
   const { keyring, mesh } = nara;
-  const records = ports.isOnWebsite ? new Map<string, never>() : cache.records;
+  const records = cache.recordsOfVillage;
   let source: "residents" | "device" | "offline" = "device";
   /** A website village has no mesh, so a chau that is lost in an outage is never made up for. */
   let hasMissedChaus = false;
@@ -81,11 +69,11 @@ export function followVillage(
       return mayHaveLeft && entry.online === "ONLINE" ? { ...entry, online: "MISSING" } : entry;
     }
     if (record === undefined || source === "residents" || !isPersonalityKnown(record)) return;
-    const absent = { ...absentNeighbour, ...record };
-    if (record.character === undefined) {
-      const isPerson = record.flair === browserBadge;
-      return isPerson && isRecent(record, msOf(nara.clock.nowNs())) ? absent : undefined;
-    }
+    const absent = { ...absentNeighbour, ...record, kind: kindOfRecord(record) };
+    if (record.character === undefined)
+      return absent.kind === "person" && isRecent(record, msOf(nara.clock.nowNs()))
+        ? absent
+        : undefined;
     const nickname = characterName(record.character);
     return source === "offline" ? { ...absent, nickname, online: "ONLINE" } : undefined;
   };
@@ -106,7 +94,7 @@ export function followVillage(
   cache.onChange(onChange);
   nara.plaza.onChange(() => {
     updateSource();
-    if (!ports.isOnWebsite) return;
+    if (mesh.villageRules().hasMesh) return;
     hasMissedChaus ||= nara.plaza.state().state !== "open" && presence.neighbours().length > 0;
     for (const { name } of presence.neighbours()) onChange(name);
   });
@@ -134,7 +122,7 @@ function neighbourView(
   neighbour: Neighbour,
   record: CachedNara | undefined,
 ): NeighbourView {
-  const { keyring, mesh, trust } = nara;
+  const { directory, keyring, mesh, trust } = nara;
   const { name, status, life, greetedMe } = neighbour;
   const isBootstrapPeer = trust.tierOf(name) === "bootstrap";
   // The server assigns the characters, so until it has responded only the cache knows them.
@@ -144,9 +132,8 @@ function neighbourView(
     name,
     nickname: character === undefined ? status.nickname : characterName(character),
     character,
-    id: status.id,
-    aura: status.aura,
-    personality: status.personality,
+    kind: character === undefined ? directory.kindOf(name) : "resident",
+    ...appearanceIn(status),
     flair: status.flair,
     barrio: own.barrioOf(neighbour),
     trend: status.trend,

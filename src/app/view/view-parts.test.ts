@@ -80,6 +80,7 @@ function neighbour(name: string, buzz: number): NeighbourView {
     ...start.me,
     name,
     nickname: "",
+    kind: "person",
     buzz,
     online: "ONLINE",
     lastSeenAtMs: 0,

@@ -5,12 +5,19 @@
  */
 
 import type { TeaseReason } from "../../nara/events/quips.ts";
-import type { Aura, Barrio, OnlineState, Personality } from "../../nara/identity/appearance.ts";
+import type { Appearance, Barrio, OnlineState } from "../../nara/identity/appearance.ts";
+import type { NaraKind } from "../../nara/identity/nara-kind.ts";
 import type { Support } from "../../nara/neighbours/extensions.ts";
 import type { CharacterId } from "../base/characters.ts";
 
 export type { DropCount } from "../../nara/base/drops.ts";
-export type { Aura, Barrio, OnlineState, Personality } from "../../nara/identity/appearance.ts";
+export type {
+  Appearance,
+  Aura,
+  Barrio,
+  OnlineState,
+  Personality,
+} from "../../nara/identity/appearance.ts";
 export type { TransportChoice, TransportMode } from "../../nara/mesh/transport-mode.ts";
 export type { PlazaView } from "../../nara/runtime/plaza-connection.ts";
 export type {
@@ -76,12 +83,8 @@ export type { SyncState, SyncView } from "../services/user-data/device-sync.ts";
  *
  * @category View
  */
-export interface NaraAppearance {
+export interface NaraAppearance extends Appearance {
   readonly name: string;
-  /** "" if unknown, which is Go's zero value in the status that a nara publishes. */
-  readonly id: string;
-  readonly aura: Aura;
-  readonly personality: Personality;
   readonly flair: string;
   readonly barrio: Barrio;
   readonly trend: string;
@@ -129,6 +132,7 @@ export interface NeighbourView extends NaraAppearance {
    * nara can pose as a character.
    */
   readonly character?: CharacterId | undefined;
+  readonly kind: NaraKind;
   readonly publicKey: string;
   /** Undefined if the state is unknown, for example because the neighbour has never been seen. */
   readonly online: OnlineState | undefined;

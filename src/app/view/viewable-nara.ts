@@ -10,7 +10,7 @@ import { liveViewsService } from "./live-views.ts";
 import { neighbourListService } from "./neighbour-list.ts";
 import type { NaraViewDelta } from "./view-parts.ts";
 
-const viewServices = [
+export const viewServices = [
   activityFeedService,
   networkActivityService,
   liveViewsService,

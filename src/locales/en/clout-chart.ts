@@ -25,6 +25,7 @@ export const chart = {
       "lost-postcard": "a postcard got lost",
       "kept-note": "kept a neighbour's note safe",
       news: "village news",
+      earlier: "earlier deeds came to count for more",
     };
     return plain(words[topic]);
   },

@@ -209,6 +209,8 @@ export const clout = {
     news: () => "Village news",
     unseen: () => "Unexplained",
   },
+  /** The difference between a figure and the sum of its rounded reasons. */
+  rounding: "Rounding",
   /** The difference between a reported opinion and its estimate. */
   tasteAndUnseen: "Taste and different memories",
   /** How the giver weighs each topic. */

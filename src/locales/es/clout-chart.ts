@@ -20,6 +20,7 @@ export const chart: typeof english.chart = {
       "lost-postcard": "una postal perdida",
       "kept-note": "un favor: guardar la nota de un vecino",
       news: "novedades",
+      earlier: "lo que hizo antes pasó a contar más",
     };
     return plain(words[topic]);
   },

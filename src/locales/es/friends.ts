@@ -168,6 +168,7 @@ export const clout: typeof english.clout = {
     news: () => "Novedades",
     unseen: () => "Sin explicar",
   },
+  rounding: "Redondeo",
   tasteAndUnseen: "Gustos y recuerdos distintos",
   notes: {
     postcard: () => "cada parada suma un poco, con una postal cada cuatro horas",

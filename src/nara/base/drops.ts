@@ -57,6 +57,7 @@ const normalDrops = [
   "redundant",
   "set_aside",
   "no_handler",
+  "blocked",
 ] as const;
 
 /**

@@ -7,7 +7,9 @@
  * forwards HTTP requests to it through a WebSocket tunnel.
  */
 
+import type { Appearance } from "../identity/appearance.ts";
 import { err, type Result } from "./result.ts";
+import type { VillageKind } from "./village-kinds.ts";
 
 /**
  * Cancels a timer or removes a listener.
@@ -253,12 +255,9 @@ export interface Ports {
 }
 
 /** The part of a nara's latest Status that a page needs to show it while it is away. */
-export interface KnownAppearance {
+export interface KnownAppearance extends Appearance {
   readonly name: string;
   readonly publicKey: string;
-  readonly id: string;
-  readonly aura: { readonly primary: string; readonly secondary: string };
-  readonly personality: Readonly<Record<"agreeableness" | "sociability" | "chill", number>>;
   readonly flair: string;
   /** "" if there is none. */
   readonly nickname: string;
@@ -444,8 +443,8 @@ export interface MeshTransport {
    * there is no relay.
    */
   readonly village?: () => number;
-  /** Set in a website's village, which has a plaza of its own, and no mesh. */
-  readonly isOnWebsite?: boolean;
+  /** Absent if the kind follows from the village's number. @internal */
+  readonly villageKind?: VillageKind;
   /** Returns the relay's status, or undefined without a connection. Absent if there is no tunnel. */
   readonly relayStatus?: () => RelayStatus | undefined;
   /** Returns whether the tunnel has failed or stalled, and is not open again. Absent without one. */

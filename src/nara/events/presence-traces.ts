@@ -6,66 +6,65 @@
  * |---|---|
  * | greeting, heartbeat, checkpoint | its subject. The greetings of the last visit and the latest checkpoint stay |
  * | report, ping, `seen`, stored note, automatic tease | both naras |
- * | the wave of a returning user | the waver |
+ * | the wave of a returning user, a resident's wave or joke | both naras |
  * | a carrier's event about a postcard | the carrier |
  * | a vote in another nara's checkpoint | the voter. Only the vote is forgotten |
  * | a resident's scripted gesture | its audience, which it does not name |
  *
  * Whatever a Go nara has said is no trace.
  */
+
+import { mayHaveUser, type NaraKind } from "../identity/nara-kind.ts";
 import type { CheckpointPayload } from "./checkpoint.ts";
-import { factsOf } from "./event-facts.ts";
+import { type EventFacts, factsOf } from "./event-facts.ts";
 import { isTransient } from "./social.ts";
-import { actorOf, type SyncEvent, type SyncEventOf, targetOf } from "./sync-event.ts";
+import { type SyncEvent, type SyncEventOf, targetOf } from "./sync-event.ts";
 
-/** Residents and Go naras are programs. Any other nara may have a user. */
-export type RoleOf = (name: string) => "person" | "resident" | "go";
-
-/** Who has caused an event, and whose mere presence it shows. */
-export interface Sighting {
-  readonly author: string;
-  readonly seen: readonly string[];
-}
+export type KindOf = (name: string) => NaraKind;
 
 /** How often a ledger is searched for traces. */
 export const traceSweepMs = 300_000;
 /** The age at which a trace expires. It is short of a day, so that the next sweep is in time. */
 export const traceTtlMs = 86_400_000 - 2 * traceSweepMs;
-const fadeMs = 43_200_000;
 
-/** Returns the share of its clout that a trace still has. It reaches 0 as the trace expires. */
-export const fadeOf = (ageS: number): number =>
-  Math.min(1, Math.max(0, (traceTtlMs - ageS * 1000) / fadeMs));
-
-export function sightingIn(event: SyncEvent): Sighting {
-  const [actor, target] = [actorOf(event), targetOf(event)];
-  const facts = factsOf(event);
-  const of = (...seen: string[]): Sighting => ({ author: actor, seen });
+/**
+ * Returns the naras whose mere presence an event reveals. Forgetting, clout and the times that a page
+ * shows (app/gate/visit-times.ts) all rest on this answer.
+ */
+export function presenceIn(
+  facts: EventFacts,
+  isResident: (name: string) => boolean,
+): readonly string[] {
+  const { actor, target = actor, observer = actor } = facts;
   switch (facts.type) {
     case "service":
     case "stamp":
     case "gossip":
-      return of();
+      return [];
     case "wave":
-      return facts.isOwnIdea ? of(actor) : of();
     case "tease":
-      return facts.isOwnIdea ? of(actor, target) : of();
+      // A resident waves and jokes at whoever is there.
+      return facts.isOwnIdea || isResident(actor) ? [actor, target] : [];
     case "postcard-hop":
     case "postcard-return":
     case "postcard-lost":
-      return actor === target ? of() : of(actor);
-    case "checkpoint":
-      return { author: target, seen: [target] };
+      return actor === target ? [] : [actor];
     default:
-      return of(actor, target);
+      return [actor, target, observer];
   }
 }
 
-export const showsPerson = ({ author, seen }: Sighting, roleOf: RoleOf): boolean =>
-  seen.some((name) => roleOf(name) === "person") && roleOf(author) !== "go";
+export function isTrace(event: SyncEvent, kindOf: KindOf): boolean {
+  const facts = factsOf(event);
+  return (
+    presenceIn(facts, (name) => kindOf(name) === "resident").some((name) =>
+      mayHaveUser(kindOf(name)),
+    ) && kindOf(facts.observer ?? facts.actor) !== "go"
+  );
+}
 
 export interface TraceContext {
-  readonly roleOf: RoleOf;
+  readonly kindOf: KindOf;
   /** Returns whether a vote with this id is known to be a program's. */
   isProgramId(id: string): boolean;
   /** Returns the stored and proven events of a kind about a nara. */
@@ -74,11 +73,11 @@ export interface TraceContext {
 
 /** Returns what remains of an event once traces have expired: all, nothing, or a copy with fewer votes. */
 export function withoutTraces(event: SyncEvent, context: TraceContext): SyncEvent | undefined {
-  const { roleOf } = context;
+  const { kindOf } = context;
   if (event.kind === "social" && isTransient(event.payload) && event.payload.witness !== "")
     return undefined;
-  if (showsPerson(sightingIn(event), roleOf) && !isLatest(event, context)) return undefined;
-  return event.kind === "checkpoint" && roleOf(event.payload.subject) !== "go"
+  if (isTrace(event, kindOf) && !isLatest(event, context)) return undefined;
+  return event.kind === "checkpoint" && kindOf(event.payload.subject) !== "go"
     ? withoutPersonsVotes(event, context)
     : event;
 }

@@ -26,6 +26,35 @@ export interface Personality {
 }
 
 /**
+ * What a nara is drawn from. Statuses, cards, caches, views and pictures all extend it, and
+ * appearance-schema.ts parses it.
+ *
+ * @category View
+ */
+export interface Appearance {
+  /**
+   * The id that the nara claims, which determines its shape, or "" if unknown. It is not
+   * authenticated, so identify a nara by its key.
+   */
+  readonly id: string;
+  readonly aura: Aura;
+  readonly personality: Personality;
+}
+
+export const unknownAppearance: Appearance = {
+  id: "",
+  aura: { primary: "", secondary: "" },
+  personality: { agreeableness: 0, sociability: 0, chill: 0 },
+};
+
+/** Returns the appearance alone, without the other fields of the record that has it. */
+export const appearanceIn = ({ id, aura, personality }: Appearance): Appearance => ({
+  id,
+  aura,
+  personality,
+});
+
+/**
  * A group of naras that are close to each other in the network.
  *
  * @category View

@@ -9,6 +9,7 @@ import { compareUtf8, utf8 } from "../codec/utf8.ts";
 import type { OnlineState } from "./appearance.ts";
 import { createGoRand } from "./go-rand.ts";
 import type { HostBadges } from "./host.ts";
+import { browserBadge } from "./nara-kind.ts";
 import { personalFlairPool, pick } from "./words.ts";
 
 /** The values by which naras are ranked. Times are Unix seconds, and 0 means unknown. */
@@ -146,6 +147,3 @@ function moodFlair({ chattiness, loadAvg = Number.NaN, quiet, self }: FlairInput
  */
 const leads = (lead: number, first: string, second: string): boolean =>
   lead > 0 || (lead === 0 && compareUtf8(first, second) < 0);
-
-/** The badge of a nara that runs in a browser, which implies that it belongs to a user. */
-export const browserBadge = "🪟";

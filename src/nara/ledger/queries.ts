@@ -8,19 +8,22 @@ import type { Ledger } from "./ledger.ts";
 
 export type FactReader = Pick<Ledger, "about" | "ofKind" | "newest" | "targeting">;
 
-/** Returns a view of the ledger that excludes hearsay. */
-export function provenOnly(ledger: FactReader & Pick<Ledger, "trustOf">): FactReader {
-  const isProven = ({ id }: SyncEvent): boolean => ledger.trustOf(id)?.proof === "proven";
-  const proven = <Kind extends EventKindName>(events: readonly SyncEventOf<Kind>[]) =>
-    (events as readonly SyncEvent[]).filter(isProven) as SyncEventOf<Kind>[];
+/** Returns a view of the ledger that has only some of its events. */
+export function readerWhere(ledger: FactReader, isKept: (event: SyncEvent) => boolean): FactReader {
+  const kept = <Kind extends EventKindName>(events: readonly SyncEventOf<Kind>[]) =>
+    (events as readonly SyncEvent[]).filter(isKept) as SyncEventOf<Kind>[];
   return {
-    about: (name) => ledger.about(name).filter(isProven),
-    ofKind: (kind) => proven(ledger.ofKind(kind)),
-    targeting: (kind, name) => proven(ledger.targeting(kind, name)),
-    newest: (limit, wanted = () => true) =>
-      ledger.newest(limit, (event) => isProven(event) && wanted(event)),
+    about: (name) => ledger.about(name).filter(isKept),
+    ofKind: (kind) => kept(ledger.ofKind(kind)),
+    targeting: (kind, name) => kept(ledger.targeting(kind, name)),
+    newest: (limit, wanted = () => true, filter) =>
+      ledger.newest(limit, (event) => isKept(event) && wanted(event), filter),
   };
 }
+
+/** Returns a view of the ledger that excludes hearsay. */
+export const provenOnly = (ledger: FactReader & Pick<Ledger, "trustOf">): FactReader =>
+  readerWhere(ledger, ({ id }) => ledger.trustOf(id)?.proof === "proven");
 
 /**
  * Returns the events to export. Checkpoints without sufficient signatures are excluded, because a

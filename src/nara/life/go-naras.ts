@@ -27,12 +27,11 @@
  */
 
 import { nsOfS } from "../base/nanoseconds.ts";
-import type { MeshTransport } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
 import { isHeartbeat, isTransient } from "../events/social.ts";
 import { isSigned, oldestFirst, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import { browserBadge } from "../identity/flair.ts";
+import { browserBadge } from "../identity/nara-kind.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { isAbsent, type LifeSummary } from "./evidence.ts";
 
@@ -49,13 +48,6 @@ export interface ReportLookup extends Pick<PeerLookup, "mayBeGoNara"> {
 }
 
 // ── Who is a Go nara ──────────────────────────────────────────────────────────────────────────
-
-/**
- * Returns whether a nara lives in a village that no Go nara can reach. That is true of all villages
- * of a server but the first (docs/explanation/server.md).
- */
-export const isInIsolatedVillage = (mesh: Pick<MeshTransport, "village">): boolean =>
-  (mesh.village?.() ?? 1) > 1;
 
 /** Returns whether an event is a heartbeat, which shows that its author is not a Go nara. */
 export const isHeartbeatEvent = ({ kind, payload }: SyncEvent): boolean =>

@@ -5,8 +5,10 @@
  * A browser cannot accept connections, so it gets its address from the server's relay, which
  * forwards HTTP through a WebSocket.
  */
+
 import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { BootstrapPeer, Cancel, MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
+import { type VillageRules, villageRulesOf } from "../base/village-kinds.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
 import type { Directory } from "../trust/directory.ts";
 import { createMeshClient, type MeshClient, type MeshClientDeps } from "./client.ts";
@@ -29,12 +31,12 @@ export interface Mesh {
   bootstrapPeers(): readonly BootstrapPeer[];
   /** See `MeshTransport`. */
   readonly setLastWill: MeshTransport["setLastWill"];
-  readonly isOnWebsite: MeshTransport["isOnWebsite"];
   readonly findOwners: MeshTransport["findOwners"];
   readonly relayStatus: MeshTransport["relayStatus"];
   readonly isLost: MeshTransport["isLost"];
   /** Returns the number of this nara's village on its server; 1 if there is no relay. */
   village(): number;
+  villageRules(): VillageRules;
   /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
   address(): string | undefined;
   /** Returns the address for the hey_there and the Status. A private mesh announces none. */
@@ -79,11 +81,11 @@ export function createMesh(deps: MeshDeps): Mesh {
     hints,
     bootstrapPeers: transport.bootstrapPeers ?? (() => []),
     setLastWill: transport.setLastWill,
-    isOnWebsite: transport.isOnWebsite,
     findOwners: transport.findOwners,
     relayStatus: transport.relayStatus,
     isLost: transport.isLost,
     village: transport.village ?? (() => 1),
+    villageRules: () => villageRulesOf(transport),
     address: transport.address,
     announcedAddress: () =>
       isPrivateAddress(transport.address()) ? undefined : transport.address(),

@@ -3,7 +3,7 @@
  * mesh. The presence service maintains the records.
  */
 
-import { browserBadge } from "../identity/flair.ts";
+import { browserBadge } from "../identity/nara-kind.ts";
 import type { Life } from "../life/lives.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { RoundTrip } from "./life-record.ts";

@@ -24,7 +24,7 @@ import {
 } from "../codec/go-types.ts";
 import { utf8Length } from "../codec/utf8.ts";
 import { cleanNickname } from "../codec/written-text.ts";
-import { type Aura, founderOf, type Personality } from "../identity/appearance.ts";
+import { type Appearance, founderOf } from "../identity/appearance.ts";
 import { type Coordinate, coordinatesOnWire } from "../identity/barrio.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { highestBuzz, lowestBuzz, maxChattiness } from "./buzz.ts";
@@ -56,7 +56,7 @@ export interface HostStats {
  *
  * @category Services
  */
-export interface NaraStatus {
+export interface NaraStatus extends Appearance {
   readonly licensePlate: string;
   readonly flair: string;
   /** @internal */
@@ -73,13 +73,10 @@ export interface NaraStatus {
   readonly observations: ReadonlyMap<string, LifeRecord> | null;
   readonly trend: string;
   readonly trendEmoji: string;
-  readonly personality: Personality;
-  readonly aura: Aura;
   readonly version: string;
   readonly publicUrl: string;
   /** Base64 */
   readonly publicKey: string;
-  readonly id: string;
   readonly meshEnabled: boolean;
   readonly meshIp: string;
   /** @internal */

@@ -1,12 +1,12 @@
 /**
  * Sorts the events that affect each nara's clout into a few groups, however many keys have signed them.
  *
- * An event's group depends on whether its parties are believed, and on their roles. Both change without
- * notice. So a nara's groups are kept together with the answers on which they rest, and a reading asks
- * again about each party, instead of about each event.
+ * An event's group depends on whether its parties are believed, and their kinds decide whether it
+ * counts at all. Both can change without notice. So the groups are cached along with the answers about
+ * each party, and a reading checks only those answers, instead of every event.
  */
 import { secondsOf } from "../base/nanoseconds.ts";
-import { type RoleOf, showsPerson, sightingIn } from "../events/presence-traces.ts";
+import { isTrace, type KindOf } from "../events/presence-traces.ts";
 import type { SocialPayload } from "../events/social.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { type CloutSource, type CloutTrust, type EventParties, sourceOf } from "./clout-limits.ts";
@@ -19,8 +19,6 @@ export interface CloutGroup extends TypeAndReason {
   readonly source: CloutSource;
   /** In Unix seconds. */
   readonly timesS: readonly number[];
-  /** Whether the events are going to be forgotten, and so fade out. */
-  readonly isFading?: boolean;
 }
 
 /** What the events with the same weight and factor have in common. Each class is one object. */
@@ -29,12 +27,13 @@ export interface WeightClass extends TypeAndReason {
   readonly factor: number;
 }
 
-export type WeighedGroup = readonly [WeightClass, CloutGroup];
+/** The events are in the order of the group's `timesS`. */
+export type WeighedGroup = readonly [WeightClass, CloutGroup, events: readonly SocialEvent[]];
 
-/** Returns the naras' roles while the village forgets traces, and otherwise undefined (runtime/hazy-past.ts). */
-export type Forgetting = () => RoleOf | undefined;
+/** Returns the naras' kinds while the village forgets traces, and otherwise undefined (runtime/hazy-past.ts). */
+export type Forgetting = () => KindOf | undefined;
 
-type SocialEvent = SyncEventOf<"social">;
+export type SocialEvent = SyncEventOf<"social">;
 
 /** Has a copy of the parties, so that grouping need not visit events all over the heap. */
 interface Entry extends EventParties {
@@ -45,7 +44,7 @@ interface Entry extends EventParties {
 
 /** What decides an event's group. */
 interface Questions extends Pick<CloutTrust, "isBelievedInFull"> {
-  readonly roleOf: RoleOf | undefined;
+  readonly kindOf: KindOf | undefined;
 }
 
 interface Tally {
@@ -59,7 +58,7 @@ export function createCloutGroups(trust: CloutTrust, forgetting: Forgetting) {
   const tallies = new Map<string, Tally>();
   const askNow = (): Questions => ({
     isBelievedInFull: trust.isBelievedInFull,
-    roleOf: forgetting(),
+    kindOf: forgetting(),
   });
 
   const groupsBy = (name: string, now: Questions): readonly WeighedGroup[] => {
@@ -97,7 +96,9 @@ export function createCloutGroups(trust: CloutTrust, forgetting: Forgetting) {
     /** Returns the groups of every nara that has any. */
     all(): readonly (readonly [name: string, groups: readonly WeighedGroup[]])[] {
       const { questions } = remember(askNow());
-      return [...tallies.keys()].map((name) => [name, groupsBy(name, questions)]);
+      return [...tallies.keys()]
+        .map((name) => [name, groupsBy(name, questions)] as const)
+        .filter(([, groups]) => groups.length > 0);
     },
   };
 }
@@ -105,17 +106,17 @@ export function createCloutGroups(trust: CloutTrust, forgetting: Forgetting) {
 const createTally = (): Tally => ({ entries: new Map(), grouped: undefined });
 
 /** Asks each question only once, and can tell later whether the answers are still the same. */
-function remember({ isBelievedInFull, roleOf }: Questions) {
+function remember({ isBelievedInFull, kindOf }: Questions) {
   const beliefs = new Map<string, boolean>();
-  const roles = new Map<string, ReturnType<RoleOf>>();
+  const kinds = new Map<string, ReturnType<KindOf>>();
   const questions: Questions = {
     isBelievedInFull: (name) => getOrCreate(beliefs, name, isBelievedInFull),
-    roleOf: roleOf && ((name) => getOrCreate(roles, name, roleOf)),
+    kindOf: kindOf && ((name) => getOrCreate(kinds, name, kindOf)),
   };
   const holdsFor = (now: Questions): boolean => {
-    if (!roleOf !== !now.roleOf) return false;
+    if (!kindOf !== !now.kindOf) return false;
     for (const [name, answer] of beliefs) if (now.isBelievedInFull(name) !== answer) return false;
-    for (const [name, answer] of roles) if (now.roleOf?.(name) !== answer) return false;
+    for (const [name, answer] of kinds) if (now.kindOf?.(name) !== answer) return false;
     return true;
   };
   return { questions, holdsFor };
@@ -126,27 +127,25 @@ export const partiesOf = ({ type, actor, target }: SocialPayload): EventParties 
   client: type === "service" ? target : undefined,
 });
 
-export const isFadingEvent = (event: SyncEvent, roleOf: RoleOf | undefined): boolean =>
-  roleOf !== undefined && showsPerson(sightingIn(event), roleOf);
+/** Returns whether an event counts. One that the village is going to forget does not. */
+export const isLasting = (event: SyncEvent, kindOf: KindOf | undefined): boolean =>
+  kindOf === undefined || !isTrace(event, kindOf);
 
 /** Sorts the groups and their times, so that floating-point sums do not depend on the order of arrival. */
 function group(name: string, entries: Iterable<Entry>, questions: Questions): WeighedGroup[] {
-  const byClass = new Map<WeightClass, (CloutGroup & { timesS: number[] })[]>();
+  const byClass = new Map<WeightClass, Map<CloutSource, Entry[]>>();
   for (const entry of entries) {
-    const { event, atS, weightClass } = entry;
-    const source = sourceOf(name, entry, questions);
-    const isFading = isFadingEvent(event, questions.roleOf);
-    const groups = getOrCreate(byClass, weightClass, () => []);
-    const found = groups.find((one) => one.source === source && !one.isFading === !isFading);
-    const { type, reason } = weightClass;
-    if (found) found.timesS.push(atS);
-    else groups.push({ type, reason, source, timesS: [atS], ...(isFading && { isFading }) });
+    if (!isLasting(entry.event, questions.kindOf)) continue;
+    const bySource = getOrCreate(byClass, entry.weightClass, () => new Map());
+    getOrCreate(bySource, sourceOf(name, entry, questions), (): Entry[] => []).push(entry);
   }
-  const keyed = [...byClass].flatMap(([weightClass, groups]) =>
-    groups.map((one) => {
-      one.timesS.sort((a, b) => a - b);
-      const key = `${one.type}:${one.reason}:${weightClass.factor}:${one.source}:${one.isFading}`;
-      return { key, weighed: [weightClass, one] as const };
+  const keyed = [...byClass].flatMap(([weightClass, bySource]) =>
+    [...bySource].map(([source, members]) => {
+      const { type, reason, factor } = weightClass;
+      const timesS = members.sort((a, b) => a.atS - b.atS).map(({ atS }) => atS);
+      const events = members.map(({ event }) => event);
+      const weighed: WeighedGroup = [weightClass, { type, reason, source, timesS }, events];
+      return { key: `${type}:${reason}:${factor}:${source}`, weighed };
     }),
   );
   return keyed.sort((a, b) => (a.key < b.key ? -1 : 1)).map(({ weighed }) => weighed);

@@ -7,20 +7,21 @@
  * So the projection keeps the times of each nara's events by weight class (clout-groups.ts). A score
  * is summed on demand, and limited by the trust that the signers have then (clout-limits.ts).
  *
- * An event that the village is going to forget fades out first, so its removal changes no score.
+ * Where the village forgets visits, an event that it is going to forget weighs nothing, so forgetting
+ * changes no score.
  */
 
 import { createTextHasher } from "#sha256";
 import { secondsOf } from "../base/nanoseconds.ts";
-import { fadeOf } from "../events/presence-traces.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 import {
   type CloutGroup,
   createCloutGroups,
   type Forgetting,
-  isFadingEvent,
+  isLasting,
   partiesOf,
+  type SocialEvent,
   type TypeAndReason,
   type WeighedGroup,
   type WeightClass,
@@ -34,7 +35,6 @@ import {
   type LimitedTerm,
   sourceOf,
   sumLimited,
-  sumPoints,
 } from "./clout-limits.ts";
 
 /**
@@ -53,20 +53,10 @@ export interface Clout {
   scoreOf(name: string, nowS: number): number;
   /** Returns the terms whose sum is a nara's score, without reading the ledger. */
   termsOf(name: string, nowS: number): CloutTerms;
-  /**
-   * Returns the clout at an earlier time: from the events up to it, and with the limits of then.
-   *
-   * @param withheld the times of events that do not count, by the nara that they would credit
-   */
-  asOf(atS: number, withheld?: ReadonlyMap<string, ReadonlySet<number>>): PastClout;
-  /**
-   * Returns the terms of `asOf` as a function of the time. It groups the nara's events only once,
-   * and does not follow later changes. An earlier `untilS` leaves out the events after it.
-   */
-  replayOf(
-    name: string,
-    withheldS?: ReadonlySet<number>,
-  ): (atS: number, untilS?: number) => CloutTerms;
+  /** Returns the names of all naras that have a score, sorted. */
+  names(): readonly string[];
+  /** Returns a nara's clout as a function of the time. It does not follow later changes. */
+  replayOf(name: string): CloutReplay;
   /**
    * Returns the nara that an event credits, and the points before any limit. Returns undefined if
    * the event does not affect clout.
@@ -75,7 +65,8 @@ export interface Clout {
     event: SyncEvent,
     nowS: number,
   ): (CloutTerm & { readonly name: string }) | undefined;
-  timingOf(event: SyncEvent): Timing;
+  /** Returns false for an event that weighs nothing, because the village is going to forget it. */
+  isLasting(event: SyncEvent): boolean;
   /** Returns the source of the events that a nara signs in its own favour. */
   ownSourceOf(name: string): CloutSource;
   /** Returns the limits on a nara's clout in the eyes of `giver`, by default this nara. */
@@ -84,12 +75,17 @@ export interface Clout {
 
 export type CloutTerms = readonly LimitedTerm<CloutGroup & CloutTerm>[];
 
-/** The clout at one moment, as far as the ledger still holds its events. */
-export interface PastClout {
-  /** Returns the score of every nara that had one, by name. */
-  scores(): ReadonlyMap<string, number>;
-  scoreOf(name: string): number;
-  termsOf(name: string): CloutTerms;
+/** One nara's clout at any time, as far as the ledger still holds its events. */
+export interface CloutReplay {
+  /** The events that count, in no particular order. */
+  readonly events: readonly SocialEvent[];
+  /**
+   * Returns the terms from the events up to a time.
+   *
+   * @param counts can leave out some of those events
+   * @param limitsAtS the time whose limits apply
+   */
+  termsAt(atS: number, counts?: (event: SocialEvent) => boolean, limitsAtS?: number): CloutTerms;
 }
 
 export function createClout(
@@ -121,13 +117,8 @@ export function createClout(
     return { name: recipient === "actor" ? actor : target, weightClass };
   };
 
-  const pointsOf = ({ weight, factor }: WeightClass, group: Timing, nowS: number) =>
-    factor * sumWeights(group, weight, halfLife, nowS);
-
-  const timingOf: Clout["timingOf"] = (event) => ({
-    timesS: [secondsOf(event.tsNs)],
-    isFading: isFadingEvent(event, forgetting()),
-  });
+  const pointsOf = ({ weight, factor }: WeightClass, timesS: readonly number[], nowS: number) =>
+    factor * sumWeights(timesS, weight, halfLife, nowS);
 
   const limitsOf: Clout["limitsOf"] = (name, traits = personality, atS) =>
     trust.cloutLimitsOf(name, traits, atS);
@@ -135,7 +126,7 @@ export function createClout(
   const weigh = (weighed: readonly WeighedGroup[], atS: number, limits: CloutLimits): CloutTerms =>
     applyLimits(
       weighed.map(([weightClass, group]) => ({
-        points: pointsOf(weightClass, group, atS),
+        points: pointsOf(weightClass, group.timesS, atS),
         ...group,
       })),
       limits,
@@ -145,32 +136,24 @@ export function createClout(
     sumLimited(
       weighed.map(([weightClass, group]) => ({
         source: group.source,
-        points: pointsOf(weightClass, group, nowS),
+        points: pointsOf(weightClass, group.timesS, nowS),
       })),
       limitsOf(name),
     );
 
-  const replay =
-    (name: string, all: readonly WeighedGroup[], withheldS?: ReadonlySet<number>) =>
-    (atS: number, untilS = atS): CloutTerms => {
-      const earlier = all.flatMap(([weightClass, group]): WeighedGroup[] => {
-        const timesS = group.timesS.filter((timeS) => timeS <= untilS && !withheldS?.has(timeS));
-        return timesS.length > 0 ? [[weightClass, { ...group, timesS }]] : [];
-      });
-      return weigh(earlier, atS, limitsOf(name, personality, atS));
-    };
-
-  const asOf: Clout["asOf"] = (atS, withheld) => {
-    const termsThen = (name: string, all = groups.of(name)): CloutTerms =>
-      replay(name, all, withheld?.get(name))(atS);
+  const replayOf = (name: string): CloutReplay => {
+    const all = groups.of(name);
     return {
-      scores() {
-        const terms = groups.all().map(([name, all]) => [name, termsThen(name, all)] as const);
-        const rated = terms.filter(([, ofName]) => ofName.length > 0);
-        return new Map(rated.map(([name, ofName]) => [name, sumPoints(ofName)]));
+      events: all.flatMap(([, , events]) => events),
+      termsAt(atS, counts = () => true, limitsAtS = atS) {
+        const earlier = all.flatMap(([weightClass, group, events]): WeighedGroup[] => {
+          const timesS = group.timesS.filter(
+            (timeS, index) => timeS <= atS && events[index] && counts(events[index]),
+          );
+          return timesS.length > 0 ? [[weightClass, { ...group, timesS }, []]] : [];
+        });
+        return weigh(earlier, atS, limitsOf(name, personality, limitsAtS));
       },
-      scoreOf: (name) => sumPoints(termsThen(name)),
-      termsOf: (name) => termsThen(name),
     };
   };
 
@@ -187,14 +170,18 @@ export function createClout(
     scores: (nowS) => new Map(groups.all().map(([name, all]) => [name, score(name, all, nowS)])),
     scoreOf: (name, nowS) => score(name, groups.of(name), nowS),
     termsOf: (name, nowS) => weigh(groups.of(name), nowS, limitsOf(name)),
-    asOf,
-    replayOf: (name, withheldS) => replay(name, groups.of(name), withheldS),
-    timingOf,
+    names: () =>
+      groups
+        .all()
+        .map(([name]) => name)
+        .sort(),
+    replayOf,
+    isLasting: (event) => isLasting(event, forgetting()),
     contributionOf(event, nowS) {
-      if (event.kind !== "social") return undefined;
+      if (event.kind !== "social" || !isLasting(event, forgetting())) return undefined;
       const change = changeBy(event);
       if (change === undefined) return undefined;
-      const points = pointsOf(change.weightClass, timingOf(event), nowS);
+      const points = pointsOf(change.weightClass, [secondsOf(event.tsNs)], nowS);
       return {
         name: change.name,
         source: sourceOf(change.name, partiesOf(event.payload), trust),
@@ -206,19 +193,15 @@ export function createClout(
   };
 }
 
-/** What the decay of a group depends on. */
-export type Timing = Pick<CloutGroup, "timesS" | "isFading">;
-
 /** Returns what is left at `nowS` of a group whose events have each had the weight `fresh`. */
 export function sumWeights(
-  { timesS, isFading }: Timing,
+  timesS: readonly number[],
   fresh: number,
   halfLife: number,
   nowS: number,
 ): number {
   let sum = 0;
-  for (const atS of timesS)
-    sum += agedWeight(fresh, nowS - atS, halfLife) * (isFading ? fadeOf(nowS - atS) : 1);
+  for (const atS of timesS) sum += agedWeight(fresh, nowS - atS, halfLife);
   return sum;
 }
 
@@ -237,7 +220,7 @@ export function expectedPoints(
   liked = chanceOf(giver) / 100,
 ): number {
   const factor = liked * factorOf(group, true) + (1 - liked) * factorOf(group, false);
-  return factor * sumWeights(group, freshWeight(group, giver), halfLifeS(giver), nowS);
+  return factor * sumWeights(group.timesS, freshWeight(group, giver), halfLifeS(giver), nowS);
 }
 
 /** Returns the points of a new, liked event before any trait of the giver changes its weight. */

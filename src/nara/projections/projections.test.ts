@@ -8,6 +8,7 @@ import { limitsFor } from "../trust/clout-allowance.ts";
 import { type CloutGiver, createClout } from "./clout.ts";
 import type { Forgetting } from "./clout-groups.ts";
 import type { CloutTrust } from "./clout-limits.ts";
+import { sumPoints } from "./clout-limits.ts";
 import { createProjections, type Projections } from "./projections.ts";
 
 const giver: CloutGiver = {
@@ -92,13 +93,13 @@ test("the clout at any moment equals a rebuild from the events up to it, with th
   const history = fc.array(anySocial, { maxLength: 120, size: "max" });
   fc.assert(
     fc.property(history, fc.integer({ min: 0, max: nowS }), (events, atS) => {
-      const past = build(events, nowS).asOf(atS);
+      const past = build(events, nowS);
       const earlier = events.filter(({ tsNs }) => tsNs <= BigInt(atS) * 1_000_000_000n);
       const rebuilt = build(earlier, atS).scores(atS);
-      expect([...past.scores().keys()].sort()).toEqual([...rebuilt.keys()].sort());
       for (const name of names) {
-        expect(past.scoreOf(name)).toBeCloseTo(rebuilt.get(name) ?? 0, 9);
-        expect(past.scores().get(name) ?? 0).toBe(past.scoreOf(name));
+        const terms = past.replayOf(name).termsAt(atS);
+        expect(terms.length > 0).toBe(rebuilt.has(name));
+        expect(sumPoints(terms)).toBeCloseTo(rebuilt.get(name) ?? 0, 9);
       }
     }),
   );

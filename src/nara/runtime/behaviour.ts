@@ -291,6 +291,8 @@ export interface ReceiveStageDeps {
   readonly directory: Directory;
   /** The ids of recently verified messages, for deduplication. */
   readonly verifiedIds: Map<string, true>;
+  /** Returns whether the user or the operator has blocked a nara. */
+  isBlocked(name: string, key: string | undefined): boolean;
   /**
    * Verifies one signature. Signatures that are submitted in the same tick are verified as a batch.
    */

@@ -123,9 +123,15 @@ export interface FilteredLedger<Selected> {
   openReader(): (event: SyncEvent) => Selected | undefined;
 }
 
-/** Decides what a program may see of each event. The app's gate replaces `openBatch`. */
+/** Decides what reaches a service or a program. The app's gate replaces the functions. */
 export interface EventGate {
-  openBatch(): (event: LedgerEvent | ServiceEvent) => LedgerEvent | ServiceEvent | undefined;
+  /** Returns the rules for one synchronous pass. They return undefined for an event that is left out. */
+  open(): {
+    admitEvent(event: LedgerEvent): LedgerEvent | undefined;
+    admitServiceEvent(event: ServiceEvent): ServiceEvent | undefined;
+  };
+  /** Returns whether the user or the operator has blocked a nara. */
+  isBlocked(name: string, key: string | undefined): boolean;
   /** Notified when the gate may decide otherwise. */
   readonly changes: Listeners<void>;
 }
@@ -210,14 +216,12 @@ export function selectEvents<Type extends EventType, Payload>(
     find: () =>
       (kind ? ledger.ofKind("service") : ledger.events()).filter(matches).sort(compareEvents),
     openReader() {
-      const admit = eventGate.openBatch();
+      const { admitEvent, admitServiceEvent } = eventGate.open();
       // The cast is safe, because `Payload` is `never` exactly if the filter has no `kind`.
       return (event) =>
-        admit(
-          kind && event.kind === "service"
-            ? toServiceEvent(kind, event)
-            : toLedgerEvent(ledger, event),
-        ) as FilteredEvent<Type, Payload> | undefined;
+        (kind && event.kind === "service"
+          ? admitServiceEvent(toServiceEvent(kind, event))
+          : admitEvent(toLedgerEvent(ledger, event))) as FilteredEvent<Type, Payload> | undefined;
     },
   };
 }

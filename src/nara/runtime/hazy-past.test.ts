@@ -13,6 +13,7 @@ import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
 import { unlimited } from "../testing/unlimited-clout.ts";
 import { createIgnoredEvents } from "../trust/ignored-events.ts";
+import { createKindEvidence } from "../trust/kind-evidence.ts";
 import { createHazyPast, type HazyPast } from "./hazy-past.ts";
 
 const startMs = 1_800_000_000_000;
@@ -24,17 +25,20 @@ const onBroker: RelayStatus = { mesh: "public", broker: "ok", outbound: "ok", in
 function openVillage(mesh: Partial<MeshTransport> = {}) {
   const state = { nowMs: startMs, isGoRunning: false };
   const ledger: Ledger = createLedger({ capacity: 1000, remainsOf: (it) => past.remainsOf(it) });
+  const evidence = createKindEvidence(
+    { ...noMesh, bootstrapPeers: () => residents, ...mesh },
+    { implementationOf: (name) => (name === "gopher" ? "go" : "ours") },
+    { isBelievedInFull: () => false },
+  );
+  const kindOf = (name: string) =>
+    evidence.isResident(name) ? "resident" : evidence.isGoNara(name) ? "go" : "unknown";
   const past: HazyPast = createHazyPast({
     clock: { nowNs: () => nsOfMs(state.nowMs) },
-    mesh: { ...noMesh, bootstrapPeers: () => residents, ...mesh },
+    hasOwnPlaza: evidence.hasOwnPlaza,
     ledger,
     ignoredEvents: createIgnoredEvents("host"),
-    keyring: { nameOfId: (id) => id },
-    lives: {
-      implementationOf: (name) => (name === "gopher" ? "go" : "ours"),
-      isAmongGoNaras: () => state.isGoRunning,
-    },
-    trust: { isBelievedInFull: () => false },
+    directory: { nameOfId: (id) => id, kindOf },
+    lives: { isAmongGoNaras: () => state.isGoRunning },
   });
   const add = (events: readonly SyncEvent[]) => {
     for (const event of events) ledger.add(alreadyChecked(event));
@@ -175,13 +179,13 @@ test("everything stays for as long as a Go nara shares the plaza", () => {
 });
 
 test("a website's village forgets too", () => {
-  const { add, pass, ids } = openVillage({ bootstrapPeers: () => [], isOnWebsite: true });
+  const { add, pass, ids } = openVillage({ bootstrapPeers: () => [], villageKind: "website" });
   add([said("tease", "alice", "bob", "random")]);
   pass(dayMs);
   expect(ids().size).toBe(0);
 });
 
-test("clout fades before its events are forgotten, so it never jumps", () => {
+test("what is going to be forgotten earns no clout, so forgetting changes none", () => {
   const { state, ledger, past, add, pass } = openVillage();
   const giver = {
     soulText: "soul",
@@ -193,13 +197,9 @@ test("clout fades before its events are forgotten, so it never jumps", () => {
     said("observation", "alice", "bob", "journey-complete"),
     said("observation", "host", "carol", "journey-complete"),
   ]);
-  const first = scoreOf("bob");
-  for (let ms = 0; ms < dayMs + 10 * minuteMs; ms += minuteMs) {
-    if (ms < dayMs / 3) expect(scoreOf("bob")).toBe(scoreOf("carol"));
-    const before = scoreOf("bob");
-    pass(minuteMs);
-    expect(Math.abs(scoreOf("bob") - before)).toBeLessThan(first / 500);
-  }
+  const first = scoreOf("carol");
+  expect([ledger.count(), scoreOf("bob")]).toEqual([2, 0]);
+  pass(dayMs);
   expect([ledger.count(), scoreOf("bob")]).toEqual([1, 0]);
   expect(scoreOf("carol")).toBeGreaterThan(first / 3);
 });

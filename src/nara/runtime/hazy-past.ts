@@ -6,26 +6,28 @@
  * the history, and keep it themselves. Any client can pose as one, but only until an hour after it
  * has listened, and a listener can keep notes anyway.
  */
+
 import { msOf, nsOfMs } from "../base/nanoseconds.ts";
-import type { Clock, Ports } from "../base/ports.ts";
+import type { Clock } from "../base/ports.ts";
 import {
-  type RoleOf,
+  type KindOf,
   type TraceContext,
   traceSweepMs,
   traceTtlMs,
   withoutTraces,
 } from "../events/presence-traces.ts";
 import { embedsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { mayHaveUser } from "../identity/nara-kind.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { provenOnly } from "../ledger/queries.ts";
 import type { Lives } from "../life/lives.ts";
+import type { Directory } from "../trust/directory.ts";
 import type { IgnoredEvents } from "../trust/ignored-events.ts";
-import type { Keyring } from "../trust/keyring.ts";
-import type { Trust } from "../trust/trust.ts";
+import type { KindEvidence } from "../trust/kind-evidence.ts";
 
 export interface HazyPast {
-  /** Returns the naras' roles while traces are being forgotten, and otherwise undefined. */
-  forgetting(): RoleOf | undefined;
+  /** Returns the naras' kinds while traces are being forgotten, and otherwise undefined. */
+  forgetting(): KindOf | undefined;
   /** Returns whether it is time to forget a trace from `atMs`. */
   hasExpired(atMs: number): boolean;
   /** Returns whether it is time to forget that any of these naras was online at `atMs`. */
@@ -36,45 +38,31 @@ export interface HazyPast {
   sweep(): boolean;
 }
 
-interface HazyPastDeps extends Pick<Ports, "mesh"> {
+interface HazyPastDeps {
   readonly clock: Pick<Clock, "nowNs">;
+  readonly hasOwnPlaza: KindEvidence["hasOwnPlaza"];
   readonly ledger: Ledger;
   readonly ignoredEvents: Pick<IgnoredEvents, "removeWhere">;
-  readonly keyring: Pick<Keyring, "nameOfId">;
-  readonly lives: Pick<Lives, "implementationOf" | "isAmongGoNaras">;
-  readonly trust: Pick<Trust, "isBelievedInFull">;
+  readonly directory: Pick<Directory, "kindOf" | "nameOfId">;
+  readonly lives: Pick<Lives, "isAmongGoNaras">;
 }
 
 export function createHazyPast(deps: HazyPastDeps): HazyPast {
-  const { clock, mesh, ledger, keyring, lives, trust } = deps;
-  const residents = () => mesh.bootstrapPeers?.() ?? [];
+  const { clock, ledger, directory, lives } = deps;
+  const { kindOf } = directory;
   const nowMs = (): number => msOf(clock.nowNs());
-  /** The relay's last word, which outlasts the connection. */
-  let isOnExternalBroker = false;
   let sweptAtMs = Number.NEGATIVE_INFINITY;
   /** Earlier events have been swept, or were checked as they arrived. */
   let cleanUntilNs = 0n;
   /** The naras with a new greeting or checkpoint, which supersedes an expired one at once. */
   const renewed = new Set<string>();
 
-  const isForgetful = (): boolean => {
-    const status = mesh.relayStatus?.();
-    if (status !== undefined) isOnExternalBroker = status.broker !== undefined;
-    const hasOwnPlaza = mesh.isOnWebsite || (residents().length > 0 && !isOnExternalBroker);
-    return hasOwnPlaza && !lives.isAmongGoNaras();
-  };
-
-  const roleOf: RoleOf = (name) => {
-    if (residents().some((resident) => resident.name === name)) return "resident";
-    if (lives.implementationOf(name) === "go") return "go";
-    // Not every resident of a large village is a bootstrap peer.
-    return residents().length > 0 && trust.isBelievedInFull(name) ? "resident" : "person";
-  };
+  const isForgetful = (): boolean => deps.hasOwnPlaza() && !lives.isAmongGoNaras();
   const context: TraceContext = {
-    roleOf,
+    kindOf,
     isProgramId(id) {
-      const name = keyring.nameOfId(id);
-      return name !== undefined && roleOf(name) !== "person";
+      const name = directory.nameOfId(id);
+      return name !== undefined && !mayHaveUser(kindOf(name));
     },
     storedAbout: (kind, name) => provenOnly(ledger).targeting(kind, name) as readonly SyncEvent[],
   };
@@ -90,10 +78,10 @@ export function createHazyPast(deps: HazyPastDeps): HazyPast {
   });
 
   return {
-    forgetting: () => (isForgetful() ? roleOf : undefined),
+    forgetting: () => (isForgetful() ? kindOf : undefined),
     hasExpired,
     hasForgotten: (names, atMs) =>
-      hasExpired(atMs) && names.some((name) => roleOf(name) === "person"),
+      hasExpired(atMs) && names.some((name) => mayHaveUser(kindOf(name))),
     remainsOf,
     sweep() {
       const names = [...renewed];

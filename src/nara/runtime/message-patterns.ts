@@ -37,6 +37,7 @@ import {
 import {
   byName,
   forMe,
+  notBlocked,
   notFromFuture,
   notMyOwn,
   notOlderThan,
@@ -73,6 +74,8 @@ export interface VersionOptions {
  * @category Service messages
  */
 export interface MessageOptions extends VersionOptions {
+  /** Set for the protocol's own messages, which a nara handles even from a blocked nara. @internal */
+  readonly isProtocol?: true;
   /** The rate limit: the number of messages accepted per author and minute. */
   readonly perMinute: number;
   /** Older messages are dropped, which limits replay attacks. Default: no limit. */
@@ -121,6 +124,7 @@ export interface EphemeralOptions extends MessageOptions {
 }
 
 const checks = ({
+  isProtocol,
   perMinute,
   maxAgeMs = Number.POSITIVE_INFINITY,
 }: MessageOptions): readonly ReceiveStage[] => [
@@ -133,6 +137,7 @@ const checks = ({
   once,
   rateLimited(perMinute),
   notOlderThan(maxAgeMs),
+  ...(isProtocol ? [] : [notBlocked]),
 ];
 
 /**

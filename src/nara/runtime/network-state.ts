@@ -9,10 +9,10 @@ import { createDropCounters, type DropCounters, type DropReason } from "../base/
 import { createListeners, type ErrorLog, type Listeners } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
+import { villageRulesOf } from "../base/village-kinds.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger, trimInSteps } from "../ledger/ledger.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../life/evidence.ts";
-import { isInIsolatedVillage } from "../life/go-naras.ts";
 import { createLives, type Lives } from "../life/lives.ts";
 import { createOfflineTracker, type OfflineTracker } from "../life/own-offline-intervals.ts";
 import { createPeerRegistry, type PeerRegistry } from "../mesh/peers.ts";
@@ -22,6 +22,7 @@ import { createProjections, type Projections } from "../projections/projections.
 import { createDirectory, type Directory } from "../trust/directory.ts";
 import { createIgnoredEvents, type IgnoredEvents } from "../trust/ignored-events.ts";
 import { createKeyring, type Keyring } from "../trust/keyring.ts";
+import { createKindEvidence } from "../trust/kind-evidence.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 import type { EventGate } from "./event-queries.ts";
@@ -156,11 +157,14 @@ export function createNetworkState(
     keyring,
     bootstrapPeers,
     mayBeVisitor: ports.mesh.mayBeVisitor,
-    isIsolated: () => isInIsolatedVillage(ports.mesh),
+    isIsolated: () => !villageRulesOf(ports.mesh).mayHaveGoNaras,
   });
   const eventListeners = createListeners<SyncEvent>(log);
   const ignoredEvents = createIgnoredEvents(me.name, eventListeners.notify, lives.onlineMinutesOf);
-  const hazyPast = createHazyPast({ ...ports, ledger, ignoredEvents, keyring, lives, trust });
+  const evidence = createKindEvidence(ports.mesh, lives, trust);
+  const { hasOwnPlaza } = evidence;
+  const directory = createDirectory(keyring, evidence, log);
+  const hazyPast = createHazyPast({ clock, hasOwnPlaza, ledger, ignoredEvents, directory, lives });
   // When a name passes to another key, the new owner must inherit nothing of the previous one. Whatever
   // is held by name goes with the key. Only the ledger waits for the next key, which may be the same.
   keyring.onKeyForgotten(lives.forget);
@@ -189,13 +193,17 @@ export function createNetworkState(
   };
 
   return {
-    directory: createDirectory(keyring, log),
+    directory,
     keyring,
     peers,
     neighbourStore,
     ledger,
     serviceKinds: createServiceKinds(),
-    eventGate: { openBatch: () => (event) => event, changes: createListeners(log) },
+    eventGate: {
+      open: () => ({ admitEvent: (event) => event, admitServiceEvent: (event) => event }),
+      isBlocked,
+      changes: createListeners(log),
+    },
     offlineTracker,
     lives,
     trust,

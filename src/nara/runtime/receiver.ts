@@ -15,6 +15,7 @@
  * Lists of events, such as zines, bypass the inbox: the mesh decodes them and passes them directly
  * to the ingestion.
  */
+
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
@@ -308,6 +309,7 @@ export function createReceiver(deps: ReceiverDeps) {
     clock,
     directory: networkState.directory,
     verifiedIds,
+    isBlocked: (name, key) => networkState.eventGate.isBlocked(name, key),
     isWithinRate,
     verify: async (claim) => (await verifier.verify([claim]))[0] ?? false,
   };

@@ -88,6 +88,13 @@ export const notMyOwn: ReceiveStage = {
   prepare: ({ message, tools }) => (message.from === tools.me.name ? drop("own_echo") : proceed),
 };
 
+/** Drops a blocked nara's messages. It follows `verified`, which finds the sender's key. */
+export const notBlocked: ReceiveStage = {
+  name: "not blocked",
+  run: ({ message, verification, tools }) =>
+    tools.isBlocked(message.from, verification?.publicKey) ? drop("blocked") : proceed,
+};
+
 /**
  * Drops messages that are addressed to another nara. It checks `toId`, because the signature does
  * not cover `to`.

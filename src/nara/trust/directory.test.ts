@@ -48,7 +48,13 @@ function createScene() {
     erasures: { has: (_name, publicKey) => publicKey === "erased" },
     storedKeyOf: (name) => (name === "stored" ? "key 1" : undefined),
   });
-  return { time, directory: createDirectory(keyring) };
+  return {
+    time,
+    directory: createDirectory(keyring, {
+      isResident: (name) => name === "host",
+      isGoNara: (name) => name === "gopher",
+    }),
+  };
 }
 
 const recordOf = (directory: Directory, name: string) => ({
@@ -165,4 +171,22 @@ test("an appearance is the best that was offered for the key that holds the name
     }),
     runs,
   );
+});
+
+test("a name's kind comes from the server, then from the history, and then from its own word", () => {
+  const aura = { primary: "#E8935A", secondary: "#8E6BB5" };
+  const kindOf = (name: string, stated: object, source: (typeof ranks)[number] = "status") => {
+    const { directory } = createScene();
+    directory.pin(name, undefined, "key 2", Object.keys(keySources)[0] as KeySource);
+    directory.offerAppearance({ name, publicKey: "key 2", ...stated }, source);
+    return directory.kindOf(name);
+  };
+  expect(kindOf("host", { flair: "🪟" })).toBe("resident");
+  expect(kindOf("gopher", { flair: "💎" })).toBe("go");
+  expect(kindOf("ben", { flair: "💎🪟📱" })).toBe("person");
+  expect(kindOf("ben", { flair: "🪟" }, "cache")).toBe("person");
+  expect(kindOf("ben", { flair: "💎🍓" })).toBe("program");
+  expect(kindOf("ben", { aura })).toBe("program");
+  expect(kindOf("ben", { aura }, "card")).toBe("unknown");
+  expect(kindOf("ben", { nickname: "Ben" })).toBe("unknown");
 });

@@ -1,7 +1,8 @@
 /**
- * The directory answers who a nara is: which key holds its name, and how it looks. Callers say
- * what they have learned, and from which source. Only the directory decides. The model for keys is
- * in key-claims.ts, and code that only reads them gets a `Keyring`.
+ * The directory answers who a nara is: which key holds its name, how it looks, and of what kind it
+ * is (identity/nara-kind.ts). Callers say what they have learned, and from which source. Only the
+ * directory decides. The model for keys is in key-claims.ts, and code that only reads them gets a
+ * `Keyring`.
  *
  * The sources of an appearance, in descending rank:
  *
@@ -20,10 +21,14 @@
  * 4. The pinned id outranks every offer, and an id that is pinned for another nara is never shown.
  * 5. A key's offers are deleted when it is unpinned.
  */
+
 import { BoundedMap } from "../base/bounded-map.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, KnownAppearance } from "../base/ports.ts";
+import { appearanceIn, unknownAppearance } from "../identity/appearance.ts";
+import { kindByFlair, type NaraKind } from "../identity/nara-kind.ts";
 import { type IdOwner, type KeyClaims, type Keyring, maxPins } from "./keyring.ts";
+import type { KindEvidence } from "./kind-evidence.ts";
 
 const sourcesByRank = ["status", "server", "card", "cache"] as const;
 export type AppearanceSource = (typeof sourcesByRank)[number];
@@ -49,6 +54,7 @@ export interface Directory extends Keyring, KeyClaims {
    * that no source has stated are empty. Undefined if nothing was offered for the pinned key.
    */
   appearanceOf(name: string): (KnownAppearance & { readonly source: AppearanceSource }) | undefined;
+  kindOf(name: string): NaraKind;
   /**
    * Calls a listener when `appearanceOf` has a new answer, after an offer or a pin. A lost answer is
    * reported by `onKeyForgotten`.
@@ -58,16 +64,12 @@ export interface Directory extends Keyring, KeyClaims {
 
 type Offers = Partial<Record<AppearanceSource, AppearanceOffer>>;
 
-const unknownAppearance = {
-  id: "",
-  aura: { primary: "", secondary: "" },
-  personality: { agreeableness: 0, sociability: 0, chill: 0 },
-  flair: "",
-  nickname: "",
-};
-
-/** Adds the appearances to a keyring. */
-export function createDirectory(keyring: Keyring & KeyClaims, log?: ErrorLog): Directory {
+/** Adds the appearances and kinds to a keyring. */
+export function createDirectory(
+  keyring: Keyring & KeyClaims,
+  evidence: Omit<KindEvidence, "hasOwnPlaza">,
+  log?: ErrorLog,
+): Directory {
   /** Has room for all pinned names, and for as many whose key is yet to be pinned. */
   const offersByName = new BoundedMap<string, Offers>(2 * maxPins);
   const changes = createListeners<AppearanceChange>(log);
@@ -106,6 +108,14 @@ export function createDirectory(keyring: Keyring & KeyClaims, log?: ErrorLog): D
       notifyIfChanged(name, before, source);
     },
     appearanceOf,
+    kindOf(name: string): NaraKind {
+      if (evidence.isResident(name)) return "resident";
+      if (evidence.isGoNara(name)) return "go";
+      // A card has no flair, so it cannot tell a person from a program.
+      const { card: _, ...offers } = offersByName.get(name) ?? {};
+      const described = mergeOffers(offers, keyring.keyOf(name));
+      return described === undefined ? "unknown" : kindByFlair(described);
+    },
     onAppearanceChange: changes.add,
   });
 }
@@ -120,11 +130,9 @@ function mergeOffers(offers: Offers, publicKey: string | undefined) {
   for (const source of [...sourcesByRank].reverse()) {
     const offer = offers[source];
     if (offer === undefined || offer.publicKey !== publicKey) continue;
-    const { name, id, aura, personality, flair, nickname } = {
-      ...(merged ?? unknownAppearance),
-      ...offer,
-    };
-    merged = { name, publicKey, id, aura, personality, flair, nickname, source };
+    const all = { ...(merged ?? { ...unknownAppearance, flair: "", nickname: "" }), ...offer };
+    const { name, flair, nickname } = all;
+    merged = { name, publicKey, ...appearanceIn(all), flair, nickname, source };
   }
   return merged;
 }

@@ -158,7 +158,7 @@ export interface TrustDeps {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly keyring: Pick<Keyring, "keyOf" | "pinnedAtMs" | "onKeyPinned">;
   bootstrapPeers(): readonly BootstrapPeer[];
-  /** See `isInIsolatedVillage`. */
+  /** Returns whether no Go nara can reach this nara's village. */
   isIsolated(): boolean;
   /** See `MeshTransport`. */
   readonly mayBeVisitor?: ((name: string) => boolean) | undefined;

@@ -37,8 +37,19 @@ export interface WebApiDeps extends Pick<Ports, "onRequestError"> {
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "yieldToEventLoop">;
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "keyOfId" | "nameOfId">;
-  readonly ledger: Ledger;
-  readonly projections: Projections;
+  /** This and the next two have only the readers that leave out removed naras (nara-web-api.ts). */
+  readonly ledger: Pick<
+    Ledger,
+    "get" | "about" | "ofKind" | "targeting" | "newest" | "onAdd" | "events"
+  > &
+    Pick<Ledger, "trustOf" | "isTrusted" | "count" | "countsByKind" | "criticalCount">;
+  readonly projections: Pick<Projections, "roundTrips"> & {
+    readonly clout: Pick<Projections["clout"], "scores" | "scoreOf">;
+    readonly teases: Pick<
+      Projections["teases"],
+      "givenByName" | "receivedByName" | "topPartnersOf"
+    >;
+  };
   readonly lives: Pick<Lives, "lifeOf" | "names" | "trustedEventsAbout">;
   readonly tierOf: TierOf;
   /**

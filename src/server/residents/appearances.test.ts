@@ -1,7 +1,9 @@
 import { expect, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
+import { toWholeDay } from "../../app/gate/days.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
+import { unknownHost } from "../../nara/identity/host.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
@@ -77,6 +79,22 @@ test("a lookup returns a nara's appearance, its online state and its last action
     isOnline: false,
     lastAction: { action: "chau" },
   });
+});
+
+test("an embed dates a person's last action only while it is fresh, and a program's always", async () => {
+  const network = createNetwork();
+  const known = createAppearanceLookUps({ ...depsWith(newStore()), clock: network.clock });
+  known.serveVillage(1, []).add(network.join("alice"));
+  const host = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
+  const naras = [network.join("carol", { host }), network.join("robot")];
+  await network.clock.advance(60_000);
+  const atMs = msOf(network.clock.nowNs());
+  await Promise.all([...naras.map((nara) => nara.wave("alice")), network.clock.advance(10_000)]);
+  const times = () =>
+    Promise.all(naras.map(async ({ name }) => (await known.find(name))?.lastAction?.atMs));
+  expect(await times()).toEqual([atMs, atMs]);
+  await network.clock.advance(60_000);
+  expect(await times()).toEqual([toWholeDay(atMs), atMs]);
 });
 
 test("an embedded nara is shown as offline when the residents have forgotten it", async () => {

@@ -5,9 +5,13 @@
  * be drawn while it is offline.
  */
 
+import { nothing } from "../../app/gate/author.ts";
+import { toWholeDay } from "../../app/gate/days.ts";
 import { createGate } from "../../app/gate/gate.ts";
+import { admit, verbatim } from "../../app/gate/shown.ts";
 import type { Ties } from "../../app/gate/standing.ts";
-import type { EmbeddedNara } from "../../app/view/view.ts";
+import { hatRules } from "../../app/outputs/naras.ts";
+import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
 import { msOf, secondsOf } from "../../nara/base/nanoseconds.ts";
 import type {
   BootstrapPeer,
@@ -17,9 +21,9 @@ import type {
   KnownAppearance,
 } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { founderOf } from "../../nara/identity/appearance.ts";
-import { browserBadge } from "../../nara/identity/flair.ts";
+import { appearanceIn, founderOf } from "../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
+import { kindByFlair } from "../../nara/identity/nara-kind.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
 import { matchesKey } from "../../shared/embed-paths.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
@@ -28,7 +32,7 @@ import { dayOf } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import type { NameRows } from "../store/name-rows.ts";
 import { encodeJson } from "../store/store.ts";
-import type { VillageAssignments } from "../villages/villages.ts";
+import type { VillageAssignments } from "../villages/assignments.ts";
 import { createResidentKnowledge, type KnownNara } from "./resident-knowledge.ts";
 
 export type AppearanceLookUps = ReturnType<typeof createAppearanceLookUps>;
@@ -117,8 +121,8 @@ function serveVillage(
     if (live === undefined || blocklist.hasNara(name, live.key)) return undefined;
     const { key, appearance, nickname } = (await completeFromRow(rows, name, live)) ?? live;
     if (nickname === undefined && !appearance.aura.primary) return undefined;
-    const { id, aura, personality, flair } = appearance;
-    return { name, publicKey: key, id, aura, personality, flair, nickname: nickname ?? "" };
+    const { flair } = appearance;
+    return { name, publicKey: key, ...appearanceIn(appearance), flair, nickname: nickname ?? "" };
   };
   const findAppearances: FindAppearances = (names) =>
     Promise.all(names.map(findAppearance))
@@ -191,21 +195,30 @@ async function admitToWebsites(deps: AppearanceLookUpsDeps, nara: EmbeddedNara) 
   const tease = nara.lastAction?.action === "tease" ? nara.lastAction : undefined;
   const mentioned = [founderOf(nara.trend), tease?.target ?? ""].filter(isValidPeerName);
   const ties = await Promise.all(mentioned.map((name) => readTies(deps, name)));
-  const gate = createGate({
+  const judge = createGate({
     policy: () => "hidden",
     // Only the embedded nara is referred to by its key.
     tiesOf: ({ name = "", key }) => (key === undefined && ties[mentioned.indexOf(name)]) || {},
     visits: {
-      isPerson: () => nara.flair.includes(browserBadge),
+      isPerson: () => kindByFlair(nara) === "person",
       wasThereAt: (atMs) => msOf(deps.clock.nowNs()) - atMs < maxAnimatedAgeMs,
     },
-  });
-  const lastAction = tease ? (gate.admitItem(tease) ?? { ...tease, target: "" }) : nara.lastAction;
-  return {
-    ...gate.admit({ ...nara, lastAction: null }),
-    name: nara.name,
-    lastAction: gate.admit({ name: nara.name, lastAction }).lastAction,
+  }).open();
+  const author = judge.authorOf({ key: nara.publicKey });
+  const admitAction = (action: LastAction) => {
+    const isBlurred = judge.hidesVisitsOf(nara) && !judge.wasThereAt(action.atMs);
+    return admit(isBlurred ? { ...action, atMs: toWholeDay(action.atMs) } : action, {
+      target: (name) => (judge.mayName(name) ? judge.mention(name) : nothing),
+    });
   };
+  return admit(nara, {
+    ...author.appearance,
+    ...hatRules(nara, author, judge),
+    name: verbatim,
+    publicKey: verbatim,
+    flair: author.emoji,
+    lastAction: admitAction,
+  });
 }
 
 /** Without its row, a nara's key is unknown, and may be a blocked one. */

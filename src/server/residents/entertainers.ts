@@ -27,14 +27,8 @@ import { createRateLimit } from "../../nara/base/token-bucket.ts";
 import { stamps } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { ScriptedGesture } from "../../nara/events/social.ts";
-import { browserBadge } from "../../nara/identity/flair.ts";
 import type { Nara } from "../../nara/nara.ts";
-import {
-  canReach,
-  hasSentStatus,
-  isOnline,
-  type Neighbour,
-} from "../../nara/neighbours/neighbour.ts";
+import { canReach, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { postcardsService } from "../../nara/services/postcards/postcards.ts";
 import { socialService } from "../../nara/services/social/social.ts";
 
@@ -76,17 +70,17 @@ export function createEntertainers(deps: EntertainersDeps) {
   const lastHeardMs = new BoundedMap<string, number>(maxHeardLines);
 
   const available = () => (deps.isQuiet() ? [] : shuffled(deps.residents(), random));
-  /**
-   * Returns whether a nara is a visitor. A browser nara has a browser emoji in the status that it
-   * publishes on the plaza. If no status has arrived, a tunnel counts as evidence instead.
-   */
-  const isVisitor = (nara: Neighbour): boolean =>
-    (hasSentStatus(nara) ? nara.status.flair.includes(browserBadge) : hasTunnel(nara.name)) &&
-    usesServer(nara.name);
-  const visitors = (): readonly string[] =>
-    (deps.residents()[0]?.neighbours() ?? [])
-      .filter((nara) => isOnline(nara) && isVisitor(nara))
-      .map(({ name }) => name);
+  /** Until a nara has described itself, its tunnel counts as evidence that it is a person. */
+  const isVisitor = ({ runtime }: Entertainer, name: string): boolean => {
+    const kind = runtime.directory.kindOf(name);
+    return (kind === "person" || (kind === "unknown" && hasTunnel(name))) && usesServer(name);
+  };
+  const visitors = (): readonly string[] => {
+    const [host] = deps.residents();
+    return (
+      host?.neighbours().filter((nara) => isOnline(nara) && isVisitor(host, nara.name)) ?? []
+    ).map(({ name }) => name);
+  };
 
   /**
    * Makes a resident say the least recently used line that no listener has received recently. If
@@ -139,14 +133,18 @@ export function createEntertainers(deps: EntertainersDeps) {
    * Sends a postcard, unless it would reach an outsider. A postcard travels through every reachable
    * nara, and naras that are neither visitors nor residents must not be disturbed.
    */
-  const sendPostcard = async (writer: Entertainer, message: string): Promise<boolean> => {
+  const sendPostcard = async (
+    writer: Entertainer,
+    message: string,
+    addressee?: string,
+  ): Promise<boolean> => {
     const isOutsider = (nara: Neighbour): boolean =>
-      !isVisitor(nara) && !roster.some(({ name }) => name === nara.name);
+      !isVisitor(writer, nara.name) && !roster.some(({ name }) => name === nara.name);
     const wouldReachOutsider = writer
       .neighbours()
       .some((nara) => isOnline(nara) && isOutsider(nara) && canReach(writer.runtime, nara.name));
     if (wouldReachOutsider) return false;
-    return (await writer.runtime.apiOf(postcardsService).send(message, "script")).ok;
+    return (await writer.runtime.apiOf(postcardsService).send(message, { addressee })).ok;
   };
 
   return {
@@ -164,7 +162,7 @@ export function createEntertainers(deps: EntertainersDeps) {
       say(
         (character) => postcards[character][occasion],
         [visitor],
-        (writer, template) => sendPostcard(writer, withTarget(template, visitor)),
+        (writer, template) => sendPostcard(writer, withTarget(template, visitor), visitor),
       ),
     sendNews: () => say((character) => postcards[character].news, visitors(), sendPostcard),
   };

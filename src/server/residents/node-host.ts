@@ -2,11 +2,13 @@
  * Creates residents, the naras that run in the server process, and provides them with information
  * about the machine.
  */
+
 import { existsSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
 import { arrivalService } from "../../app/device/arrival.ts";
 import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { villageRulesOf } from "../../nara/base/village-kinds.ts";
 import type { HostInfo, HostMetrics } from "../../nara/identity/host.ts";
 import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../nara/nara.ts";
@@ -26,7 +28,7 @@ export const createResidentNara = (
       provideAppPorts({}),
       rockPaperScissorsService,
       // A website village opens for its first reader, who is waiting for the residents.
-      ...(deps.ports.mesh.isOnWebsite ? [arrivalService] : []),
+      ...(villageRulesOf(deps.ports.mesh).hasMesh ? [] : [arrivalService]),
       ...(deps.services ?? []),
     ],
     checkpointSchedule: "early",

@@ -4,6 +4,7 @@ import { findCharacter } from "../../app/base/characters.ts";
 import { tenthsOf } from "../../app/base/rounding.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import type { BootstrapPeer } from "../../nara/base/ports.ts";
+import { appearanceIn } from "../../nara/identity/appearance.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { median } from "../../shared/median.ts";
@@ -62,14 +63,14 @@ export function createResidentKnowledge(roster: readonly BootstrapPeer[]) {
       const key = latest.status.publicKey;
       const records = all.filter(({ status }) => status.publicKey === key);
       const { status } = records.find((record) => record.status.aura.primary) ?? latest;
-      const { aura, personality, flair, trend, trendEmoji, buzz } = status;
+      const { flair, trend, trendEmoji, buzz } = status;
       const id = records.find((record) => record.status.id)?.status.id ?? "";
       const isResident = roster.some((peer) => peer.name === name && peer.publicKey === key);
       const character = isResident ? findCharacter(roster, name) : undefined;
       const presence = { buzz, isOnline: isOnline(latest), lastAction: latest.lastActionOf(name) };
       return {
         key,
-        appearance: { id, aura, personality, flair, trend, trendEmoji, character },
+        appearance: { ...appearanceIn(status), id, flair, trend, trendEmoji, character },
         nickname: records.find(hasSentStatus)?.status.nickname,
         presence: latest.life.online ? presence : undefined,
       };

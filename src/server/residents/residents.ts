@@ -191,7 +191,7 @@ export function startWebsiteResidents(deps: WebsiteResidentsDeps, plaza: Plaza):
       ...deps,
       identities: mintWebsiteResidents(deps.random),
       bootstrapPeers: [],
-      meshOf: () => ({ ...noMesh, isOnWebsite: true }),
+      meshOf: () => ({ ...noMesh, villageKind: "website" }),
       plaza: withListener(plaza, (bytes) => {
         receivedBytes += bytes + bytesPerMessage;
         if (receivedBytes < limits.website.receivedBytes || current !== residents) return;

@@ -39,8 +39,9 @@ import type { Options } from "../options/options.ts";
 import { storeBackoff } from "../store/failures.ts";
 import { type NameRows, schedulePruning } from "../store/name-rows.ts";
 import { type Store, StoreError } from "../store/store.ts";
-import type { VillageId } from "../villages/village-plaza.ts";
-import type { VillageAssignments, VillageResidents } from "../villages/villages.ts";
+import type { VillageAssignments } from "../villages/assignments.ts";
+import type { VillageId } from "../villages/village-id.ts";
+import type { VillageResidents } from "../villages/villages.ts";
 import type { AppearanceLookUps } from "./appearances.ts";
 import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
 import type { createEventFiles } from "./event-import-export.ts";
@@ -142,20 +143,26 @@ export function prepareResidents(deps: VillageResidentsDeps) {
   const joinsInFirst = createListeners<Nara>();
   joinsInFirst.add((resident) => void eventFiles.restore(resident.name, resident));
 
-  const start = async (village: VillageId, plaza: RelayPlaza): Promise<VillageResidents> => {
-    if (typeof village === "string")
+  const start = async (id: VillageId, plaza: RelayPlaza): Promise<VillageResidents> => {
+    if (id.kind === "website")
       return startWebsiteResidents(
         {
           ...deps,
           create: createOnWebsite,
           isQuiet: isQuietNow,
-          rememberGuests: (neighbours) => deps.recentGuests.remember(village, neighbours),
+          rememberGuests: (neighbours) => deps.recentGuests.remember(id.site, neighbours),
         },
         plaza,
       );
-    const isFirst = village === firstVillage;
-    const roster = await rosterOf(village);
-    const run = runVillage(deps, village, plaza, roster, isFirst ? joinsInFirst.notify : undefined);
+    const isFirst = id.kind === "first";
+    const roster = await rosterOf(id.number);
+    const run = runVillage(
+      deps,
+      id.number,
+      plaza,
+      roster,
+      isFirst ? joinsInFirst.notify : undefined,
+    );
     if (isFirst) first = run;
     running.add(run);
     return {

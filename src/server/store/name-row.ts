@@ -25,8 +25,8 @@
  */
 
 import * as v from "valibot";
-import { appearanceEntries } from "../../app/base/appearance-schema.ts";
 import { characters } from "../../app/base/characters.ts";
+import { appearanceEntries } from "../../nara/identity/appearance-schema.ts";
 import { dayMs } from "../../relay/base/limits.ts";
 import { dayOf } from "./capacity.ts";
 import { tables } from "./tables.ts";

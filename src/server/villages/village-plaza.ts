@@ -1,6 +1,7 @@
 /** Configures the relay's plaza for one village: its limits, stored last wills and erased naras. */
 
 import { createServer, type Server, type Socket } from "node:net";
+import { villageKinds } from "../../nara/base/village-kinds.ts";
 import { chauTopic } from "../../nara/events/presence.ts";
 import { type ClientIps, limitMessages } from "../../relay/admission/client-ips.ts";
 import {
@@ -11,24 +12,14 @@ import {
 import type { Boundary } from "../../relay/base/boundary.ts";
 import { createPlaza, type PlazaDeps, type RelayPlaza } from "../../relay/plaza/plaza.ts";
 import type { Uplink } from "../../relay/plaza/uplink.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";
 import type { Store } from "../store/store.ts";
 import { createStoredWills } from "./stored-wills.ts";
+import { labelOf, type VillageId } from "./village-id.ts";
 
-/**
- * A number identifies one of the server's own villages. A string identifies a website village, in
- * which the visitors of a website that embeds nara meet as guests.
- */
-export type VillageId = number | string;
-
-/** Returns the name of a village in the log, the store and the message bus. */
-export const labelOf = (village: VillageId): string =>
-  typeof village === "number" ? `village ${village}` : `website ${village}`;
-
-export const limitsOf = (village: VillageId) =>
-  typeof village === "number" ? { ...limits.plaza, ...limits.village } : limits.website;
+export const limitsOf = ({ kind }: VillageId) =>
+  kind === "website" ? limits.website : { ...limits.plaza, ...limits.village };
 
 export interface VillagePlazaDeps extends PlazaDeps {
   readonly store: Store;
@@ -40,7 +31,7 @@ export function createVillagePlaza(
   village: VillageId,
   uplink: Uplink | undefined,
 ): RelayPlaza {
-  const isWebsiteVillage = typeof village === "string";
+  const { audience, mayHaveGoNaras } = villageKinds[village.kind];
 
   /**
    * Returns whether a message must be dropped because its sender's data has been erased. A chau is
@@ -55,14 +46,14 @@ export function createVillagePlaza(
     senders.some((sender) =>
       sender.endsWith("=")
         ? deps.erasures.hasKey(sender)
-        : !isWebsiteVillage && deps.erasures.hasName(sender),
+        : audience !== "guests" && deps.erasures.hasName(sender),
     );
 
   return createPlaza(deps, {
     label: labelOf(village),
     limits: limitsOf(village),
-    audience: isWebsiteVillage ? "guests" : "visitors",
-    mayHaveGoNaras: village === firstVillage,
+    audience,
+    mayHaveGoNaras,
     uplink,
     willStorage: createStoredWills(deps, labelOf(village)),
     isFromErased,

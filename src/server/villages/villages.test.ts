@@ -13,7 +13,7 @@ import { createLeases } from "../cluster/leases.ts";
 import { createOccupancy } from "../cluster/occupancy.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { openBridge } from "./bridge.ts";
-import type { VillageId } from "./village-plaza.ts";
+import { labelOf, numbered, ofWebsite } from "./village-id.ts";
 import { createVillages } from "./villages.ts";
 
 const clientIp = { mayRequest: () => true, acquireSlot: () => () => {} } as unknown as ClientIp;
@@ -40,18 +40,22 @@ function createServers() {
       quotaOf: createNameQuotas(clock),
       blocklist: emptyBlocklist,
       occupancy: createOccupancy(clock, bus),
-      uplinkOf: (village) => openBridge(bus, String(village)),
+      uplinkOf: (village) => openBridge(bus, labelOf(village)),
     });
     villages.startHosting(async (village) => {
-      const note = (what: string) => void (village !== 1 && log.push(`${village} ${what} ${name}`));
+      const note = (what: string) =>
+        void (
+          village.kind !== "first" &&
+          log.push(`${village.kind === "website" ? village.site : village.number} ${what} ${name}`)
+        );
       note("starts at");
       return {
         joined: Promise.resolve(),
         stop: async (isReplaced) => note(isReplaced ? "is lost at" : "stops at"),
       };
     });
-    const seat = (village: VillageId) => {
-      const taken = villages.seat(village, clientIp);
+    const seat = (village: number | string) => {
+      const taken = villages.seat(idOf(village), clientIp);
       return taken.ok ? taken.value : expect.fail(taken.error);
     };
     return { villages, seat };
@@ -71,7 +75,10 @@ test.for([2, "blog.example"])(
     bob.leave();
     await clock.pass({ seconds: 70 });
     expect(log).toEqual([`${village} starts at a`, `${village} stops at a`]);
-    expect([a, b].map(({ villages }) => villages.plazaOf(village))).toEqual([undefined, undefined]);
+    expect([a, b].map(({ villages }) => villages.plazaOf(idOf(village)))).toEqual([
+      undefined,
+      undefined,
+    ]);
   },
 );
 
@@ -114,7 +121,7 @@ test("a full server evicts an empty village for a new one, but never an occupied
   villages.hostAtMost(2);
   const alice = seat(2);
   await clock.pass({ seconds: 1 });
-  expect(villages.seat(3, clientIp)).toMatchObject({
+  expect(villages.seat(numbered(3), clientIp)).toMatchObject({
     error: expect.stringContaining("village limit"),
   });
   alice.leave();
@@ -133,3 +140,7 @@ test("the residents start once the store has recovered from a failure", () =>
     await clock.pass({ seconds: 30 });
     expect(log).toEqual(["2 starts at a"]);
   }));
+
+function idOf(village: number | string) {
+  return typeof village === "string" ? ofWebsite(village) : numbered(village);
+}

@@ -22,30 +22,19 @@
 
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { villageKinds } from "../../nara/base/village-kinds.ts";
 import { type ClientIp, limitMessages } from "../../relay/admission/client-ips.ts";
 import { type Connection, closeCode } from "../../relay/admission/connection.ts";
 import type { RelayPlaza } from "../../relay/plaza/plaza.ts";
 import type { Uplink } from "../../relay/plaza/uplink.ts";
 import { previewVillage } from "../../shared/server-contract.ts";
-import {
-  firstVillage,
-  storeFailureReason,
-  type VillagePreference,
-} from "../../tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { onStoreError } from "../store/failures.ts";
-import { house } from "../store/name-row.ts";
-import type { NameRows } from "../store/name-rows.ts";
-import type { WriteResult } from "../store/store.ts";
-import {
-  createVillagePlaza,
-  labelOf,
-  limitsOf,
-  type VillageId,
-  type VillagePlazaDeps,
-} from "./village-plaza.ts";
+import { labelOf, numbered, type VillageId } from "./village-id.ts";
+import { createVillagePlaza, limitsOf, type VillagePlazaDeps } from "./village-plaza.ts";
 
 export interface VillageResidents {
   /** Resolves when all residents have connected to the plaza. */
@@ -146,40 +135,46 @@ interface Village {
 }
 
 const reconcileIntervalMs = 2000;
-/**
- * Naras that do not support villages always join the first village, and are counted under this
- * separate label. Otherwise they could fill the first village and keep all browser users out of it.
- */
-const unassignedLabel = "unassigned";
 const atCapacityText = "this server has reached its village limit";
 
 export function createVillages(deps: VillagesDeps): Villages {
   const { clock, log, warn, occupancy, websites } = deps;
   const isAllowed = (id: VillageId): boolean =>
-    typeof id !== "string" ||
-    id === previewVillage ||
+    id.kind !== "website" ||
+    id.site === previewVillage ||
     websites.length === 0 ||
-    websites.includes(id);
-  const villages = new Map<VillageId, Village>();
+    websites.includes(id.site);
+  /** By label. */
+  const villages = new Map<string, Village>();
   /**
    * The villages whose residents run on this server, oldest first. Numbered villages and website
    * villages have separate capacities.
    */
-  const numberedPool = { hosted: new Set<Village>(), capacity: limits.village.hosted };
-  const websitePool = { hosted: new Set<Village>(), capacity: limits.website.hosted };
+  const pools = {
+    visitors: {
+      hosted: new Set<Village>(),
+      capacity: limits.village.hosted,
+      advice: "Add a server.",
+    },
+    guests: {
+      hosted: new Set<Village>(),
+      capacity: limits.website.hosted,
+      advice: "Use `--embed-on URL` to restrict which websites may have one.",
+    },
+  };
   /** Undefined before `startHosting` and after `stopHosting`. */
   let startResidents: StartResidents | undefined;
   let stopReconciling: Cancel = () => {};
 
-  const poolOf = (id: VillageId) => (typeof id === "number" ? numberedPool : websitePool);
+  const poolOf = (id: VillageId) => pools[villageKinds[id.kind].audience];
   const sizeOf = (id: VillageId): number => occupancy.count(labelOf(id));
-  const isOccupied = (id: VillageId): boolean => id === firstVillage || sizeOf(id) > 0;
+  const isOccupied = (id: VillageId): boolean => id.kind === "first" || sizeOf(id) > 0;
   const isRecent = (atMs: number | undefined): boolean =>
     atMs !== undefined && clock.monotonicMs() - atMs < limits.hosting.idleMs;
   const hasCapacityFor = (village: Village): boolean => {
     const { hosted, capacity } = poolOf(village.id);
     const rank = hosted.has(village) ? [...hosted].indexOf(village) : hosted.size;
-    return rank < capacity || village.id === firstVillage;
+    return rank < capacity || village.id.kind === "first";
   };
 
   const tryHosting = async (village: Village, start: StartResidents): Promise<VillageState> => {
@@ -224,7 +219,7 @@ export function createVillages(deps: VillagesDeps): Villages {
    */
   const reconcile = (village: Village): void => {
     const { id, state } = village;
-    if (village.refCount > 0 || id === firstVillage) village.usedAtMs = clock.monotonicMs();
+    if (village.refCount > 0 || id.kind === "first") village.usedAtMs = clock.monotonicMs();
     if (isOccupied(id)) village.occupiedAtMs = clock.monotonicMs();
     const start = hasCapacityFor(village) ? startResidents : undefined;
     if (state.status === "hosting") {
@@ -232,7 +227,7 @@ export function createVillages(deps: VillagesDeps): Villages {
       poolOf(id).hosted.delete(village);
       transition(village, endHosting(village, state));
     } else if (state.status === "standby" && !isRecent(village.usedAtMs)) {
-      villages.delete(id);
+      villages.delete(labelOf(id));
       village.releaseSlot();
       void village.plaza.stop();
     } else if (state.status === "standby" && start && isOccupied(id)) {
@@ -259,11 +254,11 @@ export function createVillages(deps: VillagesDeps): Villages {
       usedAtMs: clock.monotonicMs(),
       occupiedAtMs: undefined,
     };
-    villages.set(id, village);
+    villages.set(labelOf(id), village);
     return village;
   };
   const open = (id: VillageId, clientIp: ClientIp): Result<Village> => {
-    const known = villages.get(id);
+    const known = villages.get(labelOf(id));
     if (known !== undefined) return ok(known);
     if (villages.size >= limits.server.connections) return err(atCapacityText);
     if (!clientIp.mayRequest(limitsOf(id).cost)) return err(limitMessages.requests);
@@ -275,16 +270,12 @@ export function createVillages(deps: VillagesDeps): Villages {
    * the residents of village `id`.
    */
   const ensureCapacityFor = (id: VillageId): boolean => {
-    const { hosted, capacity } = poolOf(id);
+    const { hosted, capacity, advice } = poolOf(id);
     if (hosted.size < capacity) return true;
     const empty = [...hosted].find(
       (village) => village.state.status === "hosting" && !isOccupied(village.id),
     );
     if (empty === undefined) {
-      const advice =
-        typeof id === "number"
-          ? "Add a server."
-          : "Use `--embed-on URL` to restrict which websites may have one.";
       warn("plaza", `reached the limit of ${hosted.size} hosted villages. ${advice}`);
       return false;
     }
@@ -314,7 +305,8 @@ export function createVillages(deps: VillagesDeps): Villages {
    */
   const activate = (id: VillageId, clientIp: ClientIp): Result<Village> => {
     const totalSlots = limitsOf(id).perClientIp / limits.clientIp.share;
-    const releaseSlot = clientIp.acquireSlot(`villages of a ${typeof id}`, totalSlots);
+    const { audience } = villageKinds[id.kind];
+    const releaseSlot = clientIp.acquireSlot(`villages of ${audience}`, totalSlots);
     if (releaseSlot === undefined) return err("too many villages were opened from your address");
     const village = ensureCapacityFor(id) ? open(id, clientIp) : err(atCapacityText);
     if (village.ok) {
@@ -325,7 +317,7 @@ export function createVillages(deps: VillagesDeps): Villages {
   };
 
   const seat = (id: VillageId, clientIp: ClientIp, label = labelOf(id)): Result<Seat> => {
-    const isActive = isOccupied(id) || villages.get(id)?.state.status === "hosting";
+    const isActive = isOccupied(id) || villages.get(labelOf(id))?.state.status === "hosting";
     const village = isActive ? open(id, clientIp) : activate(id, clientIp);
     if (!village.ok) return village;
     return ok({
@@ -339,7 +331,7 @@ export function createVillages(deps: VillagesDeps): Villages {
   };
 
   const enter = (id: VillageId, clientIp: ClientIp): Result<Omit<Seat, "whenReady">> => {
-    if (typeof id === "string") return seat(id, clientIp);
+    if (!villageKinds[id.kind].hasMesh) return seat(id, clientIp);
     const village = open(id, clientIp);
     return village.ok ? ok({ plaza: village.value.plaza, leave: retain(village.value) }) : village;
   };
@@ -347,15 +339,15 @@ export function createVillages(deps: VillagesDeps): Villages {
   const all = (): readonly Village[] => [...villages.values()];
 
   return {
-    first: add(firstVillage).plaza,
-    plazaOf: (id: VillageId): RelayPlaza | undefined => villages.get(id)?.plaza,
+    first: add(numbered(firstVillage)).plaza,
+    plazaOf: (id: VillageId): RelayPlaza | undefined => villages.get(labelOf(id))?.plaza,
     sizeOf,
     seat,
     isAllowed,
     admit(id: VillageId, connection: Connection) {
-      if (!isAllowed(id)) {
+      if (id.kind === "website" && !isAllowed(id)) {
         const allowed = `With --embed-on, its name must be one of: ${websites.join(", ")}.`;
-        warn("plaza", `rejected the village ${JSON.stringify(id)}. ${allowed}`);
+        warn("plaza", `rejected the village ${JSON.stringify(id.site)}. ${allowed}`);
         return connection.close(closeCode.policy, "this server has no village with this name");
       }
       const entered = enter(id, connection.clientIp);
@@ -370,7 +362,7 @@ export function createVillages(deps: VillagesDeps): Villages {
       entered.value.plaza.admit(connection);
     },
     hostAtMost(count: number) {
-      numberedPool.capacity = count;
+      pools.visitors.capacity = count;
     },
     gauges: () => ({
       villages_open: villages.size,
@@ -394,102 +386,6 @@ export function createVillages(deps: VillagesDeps): Villages {
     },
     async stop(): Promise<void> {
       await Promise.all(all().map(({ plaza }) => plaza.stop()));
-    },
-  };
-}
-
-/** Assigns each nara to a village, and persists the assignment (docs/explanation/server.md). */
-export interface VillageAssignments {
-  /**
-   * Returns the village assigned to a nara. Returns undefined if there is no assignment, as for
-   * naras that run the reference implementation, which can only be in the first village.
-   */
-  assignedVillageOf(name: string): Promise<number | undefined>;
-  storeAssignment(name: string, village: number): Promise<WriteResult>;
-  /**
-   * Takes a seat for a nara in its assigned village, and assigns a village first if necessary.
-   *
-   * @param preference undefined for a nara that does not support villages, and so must join the
-   *   first village
-   */
-  seat(
-    name: string,
-    preference: VillagePreference | undefined,
-    clientIp: ClientIp,
-  ): Promise<Result<Seat & { readonly village: number }>>;
-}
-
-export interface VillageAssignmentsDeps {
-  readonly rows: NameRows;
-  readonly villages: Pick<Villages, "seat" | "sizeOf">;
-  /** The target number of naras per village. If undefined, all naras join the first village. */
-  readonly villageSize: number | undefined;
-}
-
-export function createVillageAssignments({
-  rows,
-  villages,
-  villageSize,
-}: VillageAssignmentsDeps): VillageAssignments {
-  const assignedVillageOf = async (name: string): Promise<number | undefined> =>
-    villageSize === undefined ? undefined : (await rows.read(name)).village;
-  const storeAssignment = async (name: string, village: number): Promise<WriteResult> => {
-    const row = await rows.update(name, (current, nowMs) => house(current, village, nowMs));
-    return typeof row === "string" ? row : "stored";
-  };
-
-  /**
-   * Chooses the village of a nara without an assignment. `claimed` is the village that the nara
-   * says it is in. It is 0 if the nara has not joined a village yet.
-   */
-  const chooseVillage = (
-    size: number,
-    claimed: number,
-    friendVillage: number | undefined,
-  ): number => {
-    // The nara is reconnecting, but its assignment is missing from the store. Accept the village
-    // that it claims, within a bound, because the claim cannot be verified.
-    if (claimed > 0 && claimed <= limits.village.hosted) return claimed;
-    if (friendVillage && villages.sizeOf(friendVillage) < size * limits.village.invitedFactor)
-      return friendVillage;
-    let village = firstVillage;
-    while (villages.sizeOf(village) >= size) village += 1;
-    return village;
-  };
-
-  const seatIn = (village: number, clientIp: ClientIp, label?: string) => {
-    const seat = villages.seat(village, clientIp, label);
-    return seat.ok ? ok({ ...seat.value, village }) : seat;
-  };
-
-  return {
-    assignedVillageOf,
-    storeAssignment,
-    async seat(
-      name: string,
-      preference: VillagePreference | undefined,
-      clientIp: ClientIp,
-    ): Promise<Result<Seat & { readonly village: number }>> {
-      if (preference === undefined || villageSize === undefined)
-        return seatIn(firstVillage, clientIp, unassignedLabel);
-      const assigned = await assignedVillageOf(name);
-      const friendVillage =
-        assigned === undefined && preference.near !== ""
-          ? await assignedVillageOf(preference.near)
-          : undefined;
-      // There is no `await` between choosing a village and taking the seat, so concurrent naras
-      // cannot all choose the same last slot.
-      const seat = seatIn(
-        assigned ?? chooseVillage(villageSize, preference.village, friendVillage),
-        clientIp,
-      );
-      if (!seat.ok) return seat;
-      const stored = storeAssignment(name, seat.value.village);
-      // Wait for the write only if the assignment is new. Otherwise it merely renews the term, which
-      // must not slow down a mass reconnect.
-      if (assigned !== undefined || (await stored) !== "failed") return seat;
-      seat.value.leave();
-      return err(storeFailureReason);
     },
   };
 }

@@ -5,6 +5,7 @@ import { Hono } from "hono";
 import * as v from "valibot";
 import { fingerprintsSchema } from "../../app/base/removals.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
+import { villageKinds } from "../../nara/base/village-kinds.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { AccessError, RequestRules } from "../../relay/admission/host-and-origin.ts";
 import type { WebRoutes } from "../../relay/web/web-routes.ts";
@@ -15,7 +16,7 @@ import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { RecentGuests } from "../residents/recent-guests.ts";
 import type { Store } from "../store/store.ts";
-import type { VillageId } from "../villages/village-plaza.ts";
+import { numbered, ofWebsite, type VillageId } from "../villages/village-id.ts";
 import type { Villages } from "../villages/villages.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
@@ -51,7 +52,9 @@ export function createServerRoutes(
   routes.get("/village/:name/sleepers", async ({ env, json }) => {
     // Like `villageAt`, take the name as it is spelled in the URL, without decoding it.
     const website = withoutWww(pathOf(env.request).split("/")[2] ?? "");
-    const guests = villages.isAllowed(website) ? await deps.recentGuests.list(website) : [];
+    const guests = villages.isAllowed(ofWebsite(website))
+      ? await deps.recentGuests.list(website)
+      : [];
     return json(guests, 200, { "cache-control": "no-store" });
   });
   // Naras in a website village have no tunnel, and so no server API.
@@ -72,7 +75,7 @@ export function createServerRoutes(
     plazaAt(request) {
       const village = villageAt(request);
       if (village === undefined) return undefined;
-      const audience = typeof village === "string" ? "guests" : "visitors";
+      const { audience } = villageKinds[village.kind];
       return { audience, admit: (connection) => villages.admit(village, connection) };
     },
   };
@@ -93,9 +96,9 @@ function validateRequest(rules: RequestRules, request: IncomingMessage): AccessE
  */
 function villageAt(request: IncomingMessage): VillageId | undefined {
   const [isPlaza, website] = /^\/mqtt(?:\/([^/]+))?$/.exec(pathOf(request)) ?? [];
-  if (isPlaza === undefined || website !== undefined)
-    return website && copyText(withoutWww(website));
+  if (isPlaza === undefined) return undefined;
+  if (website !== undefined) return ofWebsite(copyText(withoutWww(website)));
   const [, number = firstVillage] =
     /[?&]village=([1-9]\d{0,5})(?:&|$)/.exec(request.url ?? "") ?? [];
-  return Number(number);
+  return numbered(Number(number));
 }

@@ -8,6 +8,7 @@ import { createEffect, createMemo, type JSX, Match, Show, Switch } from "solid-j
 import { render } from "solid-js/web";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
+import { appearanceIn } from "../../nara/identity/appearance.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import { collectLedger, followUpdates } from "../../worker/page/app-updates.ts";
 import type { Installer } from "../browser/installer.ts";
@@ -90,14 +91,14 @@ const Screen = ({ startingScreen }: Pick<AppProps, "startingScreen">) => {
   const { client, startQueue, pageStorage } = usePage();
   createEffect(() => {
     if (client.host().status !== "running") return;
-    const { name, id, personality } = client.view.me;
+    const { name } = client.view.me;
     const aura = { ...client.view.me.aura };
     if (!name || !aura.primary) return;
     startQueue.add("first", () =>
       setThemeColour(document, applyAura(document.documentElement.style, aura)),
     );
     const { nickname } = client.view.preferences;
-    writeLastAppearance(pageStorage, { name, nickname, id, aura, personality });
+    writeLastAppearance(pageStorage, { name, nickname, ...appearanceIn(client.view.me) });
   });
   /** Returns the third-party website whose embedded village the user's nara is visiting, if any. */
   const website = (): string | undefined => {

@@ -4,7 +4,7 @@
  */
 
 import { createMemo, Index, Show } from "solid-js";
-import { roundTerms, tenthsOf } from "../../app/base/rounding.ts";
+import { tenthsOf } from "../../app/base/rounding.ts";
 import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
 import { withSign } from "../../locales/formats.ts";
 import { type Phrase, phrase, plain, type ShownText } from "../../locales/phrase.ts";
@@ -45,16 +45,9 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
     );
   const explanation = (): Phrase =>
     phrase`, ${plain(texts.because(props.opinion, props.opinion.basis === "reported", watcher()))}.`;
-  const tenths = createMemo(() => {
-    const terms = props.opinion.reasons.map(({ points }) => points);
-    const lag = terms.reduce((rest, term) => rest - term, props.points);
-    const sizes = props.opinion.reasons.map(({ points, objection }) =>
-      objection ? -1 : Math.abs(points),
-    );
-    // An ignored reason stays at zero.
-    const largest = sizes.indexOf(Math.max(0, ...sizes));
-    return roundTerms(terms.map((term, index) => 10 * (index === largest ? term + lag : term)));
-  });
+  const tenths = createMemo(() => props.opinion.reasons.map(({ points }) => tenthsOf(points)));
+  const rounding = (): number =>
+    tenths().reduce((rest, term) => rest - term, tenthsOf(props.points));
   const noteOn = ({ topic, objection }: CloutReason): ShownText => {
     if (objection) return texts.objections[objection](giver());
     // The sentence has already said so.
@@ -90,6 +83,13 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
             );
           }}
         </Index>
+        <Show when={rounding() !== 0 && tenths().length > 0}>
+          <li data-topic="rounding">
+            <small>{texts.rounding}</small>
+            <i style={{ "--share": 0 }} />
+            <strong dir="ltr">{withSign(rounding() / 10)}</strong>
+          </li>
+        </Show>
       </ul>
       <Show when={props.opinion.limits.length > 0}>
         <p class="soft">{props.opinion.limits.map(texts.limit).join(" ")}</p>

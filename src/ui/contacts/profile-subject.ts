@@ -4,9 +4,10 @@
  */
 
 import { createComputed, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
-import { asNeighbour, browserBadge, isPersonalityKnown } from "../../app/view/absent-neighbour.ts";
+import { asNeighbour, isPersonalityKnown } from "../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
+import { kindByFlair } from "../../nara/identity/nara-kind.ts";
 import { retypedName } from "../../shared/addresses.ts";
 import { shownOnline } from "../connection/connection-status.ts";
 import { withCharacter } from "../context/display-context.ts";
@@ -104,8 +105,10 @@ export function createProfileSubject(subject: () => string) {
     return publicKey && !isMe() ? { name: neighbour()?.name ?? name(), publicKey } : undefined;
   };
   const relation = () => relationTo(keys().friendWith(withKey()?.publicKey));
-  const isPerson = (): boolean =>
-    names.isPerson(name()) || found()?.flair.includes(browserBadge) === true;
+  const isPerson = (): boolean => {
+    const other = found();
+    return names.isPerson(name()) || (other !== undefined && kindByFlair(other) === "person");
+  };
 
   return {
     name,

@@ -5,7 +5,9 @@
 
 import { tenthsOf } from "../../app/base/rounding.ts";
 import type { CloutScore } from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
 import type { NaraNames } from "./names.ts";
+import { hasUser } from "./names.ts";
 import { listPeople, type PeopleSource } from "./people.ts";
 
 export interface CloutPlace extends CloutScore {
@@ -45,9 +47,7 @@ export function buildLadder(
   const people = stepsOf([view.me, ...awake, ...sleepers]);
   const tenths = people.map(({ points }) => tenthsOf(points));
   const unranked = Math.max(0, tenths.at(-1) ?? 0);
-  const programs = view.neighbours.filter(({ name }) =>
-    ["resident", "program"].includes(kindOf(name)),
-  );
+  const programs = view.neighbours.filter(({ name }) => hasUser(kindOf(name)) === false);
   return {
     people: people.map((step) => {
       const own = tenthsOf(step.points);
@@ -56,6 +56,17 @@ export function buildLadder(
     passersBy: stepsOf(passersBy.filter(hasClout)),
     programs: stepsOf(programs.filter((nara) => nara.online === "ONLINE" || hasClout(nara))),
   };
+}
+
+/** Returns the people of an earlier ladder. Whoever had not come yet is not on it. */
+export function listPeopleAt(
+  view: Parameters<typeof buildLadder>[0] & Pick<NaraView, "neighbours">,
+  kindOf: NaraNames["kindOf"],
+  { atMs, scores }: { readonly atMs: number; readonly scores: readonly CloutScore[] },
+): readonly CloutPlace[] {
+  const known = view.neighbours.filter(({ firstSeenAtMs }) => firstSeenAtMs <= atMs);
+  const present = new Set([...known, ...scores].map(({ name }) => name));
+  return buildLadder(view, kindOf, scores).people.filter(({ name }) => present.has(name));
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Caches the names and look of the user's nara, so that the next visit can show it at once. */
 import * as v from "valibot";
-import { appearanceEntries } from "../../app/base/appearance-schema.ts";
+import { appearanceEntries } from "../../nara/identity/appearance-schema.ts";
 import { type PageStorage, parseJson } from "../browser/page-storage.ts";
 
 export type LastAppearance = v.InferOutput<typeof lastAppearanceSchema>;

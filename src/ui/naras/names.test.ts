@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOfNeighbour, matchesSearch, namesOf, shortened } from "./names.ts";
+import { matchesSearch, namesOf, shortened } from "./names.ts";
 
 /** Returns the display names for these naras. The first nara is the user's own. */
 const shown = (nicknames: Record<string, string>): string[] => {
@@ -60,19 +60,6 @@ test.each([
 
 test("a right-to-left nickname is isolated from the surrounding text", () => {
   expect(shown({ alice: "שלום" })).toEqual(["\u2068שלום\u2069"]);
-});
-
-test("only a nara that runs in a browser belongs to a user", () => {
-  const aura = { primary: "", secondary: "" };
-  const kindOf = (known: Partial<Parameters<typeof kindOfNeighbour>[0]>) =>
-    kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "", aura, ...known });
-  expect(kindOf({ flair: "💎🪟📱" })).toBe("person");
-  expect(kindOf({ flair: "💎🍓" })).toBe("program");
-  expect(kindOf({ character: "pim", flair: "💎" })).toBe("resident");
-  expect(kindOf({ isBootstrapPeer: true })).toBe("resident");
-  expect(kindOf({})).toBe("unknown");
-  expect(kindOf({ aura: { primary: "#E8935A", secondary: "#8E6BB5" } })).toBe("program");
-  expect(kindOf({ version: "0.2.0" })).toBe("program");
 });
 
 test("a zero-width non-joiner is allowed in a Persian nickname, but does not make it distinct", () => {

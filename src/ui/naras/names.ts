@@ -6,7 +6,6 @@
 import { createMemo } from "solid-js";
 import { roleOf, sortByRole } from "../../app/gate/precedence.ts";
 import { maskedName } from "../../app/gate/standing.ts";
-import { browserBadge } from "../../app/view/absent-neighbour.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import { hasWords } from "../../nara/codec/written-text.ts";
@@ -19,18 +18,8 @@ import {
   type ShownName,
 } from "../../shared/display-name.ts";
 
-/**
- * Who operates a nara. A nara's flair is the string of emoji that it publishes about itself.
- *
- * | kind | how it is detected |
- * |---|---|
- * | `me` | it is the nara of this page |
- * | `person` | its flair has the browser badge, so another user runs it in a page |
- * | `resident` | this page's server lists it as a bootstrap peer, or did so on an earlier visit |
- * | `program` | any other nara without the browser badge: a Go nara, a bot, or another server's resident |
- * | `unknown` | its Status has not been received yet |
- */
-export type NaraKind = "me" | "person" | "resident" | "program" | "unknown";
+/** The kind of a nara (nara/identity/nara-kind.ts), or `me` for the nara of this page. */
+export type NaraKind = "me" | NeighbourView["kind"];
 
 /** Returns whether a user runs a nara of this kind, or undefined if that is not known. */
 export const hasUser = (kind: NaraKind): boolean | undefined =>
@@ -74,22 +63,6 @@ export const isNotableOwnIdea = (
   }: { readonly isOwnIdea?: boolean | undefined; readonly actor?: string },
   kindOf: NaraNames["kindOf"],
 ): boolean => isOwnIdea && hasUser(kindOf(actor)) !== false;
-
-/** Both fields come from the server, so no nara can claim to be a resident. */
-export const isResident = ({
-  character,
-  isBootstrapPeer = false,
-}: Partial<Pick<NeighbourView, "character" | "isBootstrapPeer">>): boolean =>
-  isBootstrapPeer || character !== undefined;
-
-export const kindOfNeighbour = (
-  nara: Pick<NeighbourView, "isBootstrapPeer" | "character" | "flair" | "version" | "aura">,
-): NaraKind => {
-  if (isResident(nara)) return "resident";
-  // A Go nara that has just started has no flair yet, and a sleeper's appearance has no version.
-  if (nara.flair === "" && nara.version === "" && nara.aura.primary === "") return "unknown";
-  return nara.flair.includes(browserBadge) ? "person" : "program";
-};
 
 /**
  * Creates the lookup for a fixed list of naras.
@@ -160,7 +133,7 @@ export const listKnownNaras = (
   ...neighbours.map((nara) => ({
     name: nara.name,
     nickname: nara.nickname,
-    kind: kindOfNeighbour(nara),
+    kind: nara.kind,
     character: nara.character,
     publicKey: nara.publicKey,
   })),

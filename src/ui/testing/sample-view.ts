@@ -94,6 +94,7 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
   return {
     ...sampleAppearance(seed + 1),
     nickname: { 2: "Ben", 3: "Ana" }[seed] ?? "",
+    kind: isPerson ? "person" : "resident",
     ...(isPerson && { flair: "💎🪟" }),
     publicKey: "b7mpkEBtaCYqdAUUSPhFjVCiYsR6CDcfAzYBdtpV08U=",
     online,

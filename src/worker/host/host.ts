@@ -19,6 +19,8 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
+import { admitTrace } from "../../app/outputs/beliefs.ts";
+import { admitDelta, admitOutput, admitView, resultRules } from "../../app/outputs/outputs.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
@@ -157,7 +159,7 @@ export function createHost(deps: HostDeps): Host {
   const admittedState = (): HostState => {
     const [state, nara] = [runner.state(), runner.nara()];
     if (state.status !== "running" || !nara.ok) return state;
-    return { ...state, view: nara.value.gate.admit(state.view) };
+    return { ...state, view: admitView(state.view, nara.value.gate.open()) };
   };
 
   const sendState = (page: ConnectedPage): void => {
@@ -193,7 +195,7 @@ export function createHost(deps: HostDeps): Host {
   const runner = createNaraRunner(runnerDeps, {
     onDelta: (delta, { gate }) => {
       if (pages.size === 0) return;
-      pendingDeltas.push(gate.admit(delta));
+      pendingDeltas.push(admitDelta(delta, gate.open()));
       cancelFrame ??= clock.after(frameMs, sendFrame);
     },
     onState() {
@@ -319,7 +321,7 @@ export function createHost(deps: HostDeps): Host {
       // The host's own commands concern only the user's naras.
       const admitted =
         result.ok && nara.ok && nara.value.commands.has(name)
-          ? ok(nara.value.gate.admitMember<NaraResults>(name, result.value))
+          ? ok(admitOutput<NaraResults>(resultRules, name, result.value, nara.value.gate.open()))
           : result;
       page.port.post({ type: "result", id, result: admitted });
     } catch (error) {
@@ -376,7 +378,7 @@ function createTraceFeed(runner: Pick<NaraRunner, "nara">) {
     stopTracing?.();
     traced = nara;
     stopTracing = nara?.watchTrace((entries) => {
-      const batch = nara.gate.admit(entries);
+      const batch = admitTrace(entries, nara.gate.open());
       for (const page of subscribers) page.post({ type: "trace", batch });
     });
   };

@@ -33,6 +33,7 @@ import { residentNews } from "../../locales/en/resident-news.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
+import { villageRulesOf } from "../../nara/base/village-kinds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
@@ -77,21 +78,19 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { relayUrl, invitedBy } = settings;
       const plazaUrl = settings.plazaUrl || configuredPlaza;
-      const isOnWebsite = settings.village !== undefined;
       const connection = connectToServer({
         identity,
         keyPair,
         plazaUrl,
         relayUrl,
-        isOnWebsite,
+        villageKind: settings.village === undefined ? undefined : "website",
         invitedBy,
         ...shared,
       });
       const { plaza, ...reachability } = preparePlaza(connection.plaza, deps);
       const canReachPeers = (): Promise<boolean> => reachability.canReachPeers(nara);
-      // In a website village, use in-memory storage, so that nothing about other guests is
-      // persisted.
-      const serviceValues = isOnWebsite ? createInMemoryStore() : values;
+      const { isRemembered } = villageRulesOf(connection.mesh);
+      const serviceValues = isRemembered ? values : createInMemoryStore();
       const visits = visitsService(serviceValues);
       const nara = createAppNara({
         identity,
@@ -103,9 +102,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         unreadable: keepUnreadableValues(values).catch(() => []),
         hpke: lazyHpke,
         strangerPolicy: policy,
-        isOnWebsite,
-        // In a website village, reveal nothing about the device to other guests.
-        host: isOnWebsite ? unknownHost : machine,
+        host: isRemembered ? machine : unknownHost,
         ports: { ...shared, crypto, mesh: connection.mesh, plaza },
         server: connection.server,
         services: [
@@ -115,7 +112,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
           pageNeighboursService,
           ownNameService(connection.mesh, replaceName),
           outboxService(serviceValues, canReachPeers),
-          eventFilesService(shared.clock, isOnWebsite),
+          eventFilesService(shared.clock, !isRemembered),
           websiteVillageService(settings.village),
         ] as const,
       });

@@ -11,10 +11,8 @@ import { provideAppPorts } from "../../app/base/app-ports.ts";
 import { transientGuestService } from "../../app/base/transient-guest.ts";
 import { arrivalService } from "../../app/device/arrival.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
-import { connectivityService } from "../../app/services/connectivity.ts";
 import { gateService } from "../../app/services/gate.ts";
-import { oneDeviceService } from "../../app/services/one-device.ts";
-import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { basicServices } from "../../app/services/service-list.ts";
 import { createViewableNara } from "../../app/view/viewable-nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
@@ -65,12 +63,9 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         host: unknownHost,
         ports: { ...ports, mesh: connection.mesh, plaza },
         services: [
-          provideAppPorts({ onReplaced, strangerPolicy: policy, isOnWebsite: true }),
-          gateService,
+          provideAppPorts({ onReplaced, strangerPolicy: policy }),
           arrivalService,
-          oneDeviceService,
-          connectivityService,
-          rockPaperScissorsService,
+          ...basicServices,
           withoutServerService,
           eventFilesService(ports.clock, true),
           websiteVillageService(settings.village),

@@ -5,15 +5,12 @@
  *
  * A website village is the separate plaza of a third-party site that embeds naras.
  */
+
 import { parsePlazaUrl, socketUrl } from "../../adapters/plaza/plaza-url.ts";
 import type { AppNara, AppNaraDeps } from "../../app/app-nara.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
-import type { eventFilesService } from "../../app/device/event-files.ts";
 import type { Handover, HandoverOptions } from "../../app/device/handover.ts";
-import type { ownNameService } from "../../app/device/own-name.ts";
-import type { pageCacheService } from "../../app/device/page-cache.ts";
-import type { outboxService } from "../../app/device/postcard-outbox.ts";
-import type { visitsService } from "../../app/device/visits.ts";
+import type { DeviceService as AppDeviceService } from "../../app/outputs/outputs.ts";
 import type { NaraGate } from "../../app/services/gate.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
@@ -27,16 +24,7 @@ import { hasServer } from "../base/own-server.ts";
 import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
 import type { websiteVillageService } from "./website-village.ts";
 
-/** The services that exist only in a browser, because they use its files, database or origin. */
-type DeviceService =
-  | typeof pageCacheService
-  | ReturnType<
-      | typeof eventFilesService
-      | typeof outboxService
-      | typeof ownNameService
-      | typeof visitsService
-      | typeof websiteVillageService
-    >;
+type DeviceService = AppDeviceService | ReturnType<typeof websiteVillageService>;
 export type DeviceCommands = CommandsOf<DeviceService>;
 /** The state that pages see of a nara in a browser. */
 export type PageView = NaraView & ViewsOf<DeviceService>;

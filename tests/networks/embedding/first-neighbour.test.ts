@@ -28,7 +28,7 @@ test.for([
   );
   await clock.pass({ ms: openForMs });
   const guest = join(nameFromSeed(seedOf("guest")), {
-    wrapMesh: (mesh) => ({ ...mesh, isOnWebsite: true }),
+    wrapMesh: (mesh) => ({ ...mesh, villageKind: "website" }),
     services: [arrivalService],
   });
   await clock.pass({ ms: 510 });

@@ -30,10 +30,7 @@ function createVillage(seed: number) {
     (deps, options?: GuestOptions) =>
       createViewableNara({
         ...deps,
-        services: [
-          provideAppPorts({ isOnWebsite: true }),
-          ...(options?.hasStorage ? [] : [transientGuestService]),
-        ],
+        services: [provideAppPorts({}), ...(options?.hasStorage ? [] : [transientGuestService])],
       }),
     { crypto: createSimulatedCrypto(), plazaLatencyMs: 20 },
   );
@@ -76,7 +73,7 @@ function createVillage(seed: number) {
       guest ??= join(name, {
         hasStorage,
         setLastWill,
-        wrapMesh: (mesh) => ({ ...mesh, isOnWebsite: true }),
+        wrapMesh: (mesh) => ({ ...mesh, villageKind: "website" }),
       });
       if (hasStorage) stored.add(name);
     };

@@ -246,6 +246,7 @@ async function playStory(): Promise<void> {
       const names = receivers.map(({ name }) => name);
       await during(plant.events("ana", names));
       await during(Promise.all([...names.map(plant.tease), plant.forward("ana")]));
+      await during(plant.carry("resident-1", "ana"));
       await during(plant.postcard());
       for (const name of names) plant.howdy(name);
     }
@@ -402,7 +403,11 @@ function expectedFrom(name: string, moment: Moment): readonly { field: RegExp; p
     ];
   if (fate !== undefined || (name === customName && moment.policy === "hidden")) return [];
   const policy = tie === "stranger" ? moment.policy : "shown";
-  const listed = ["view.neighbours.name", ...(moment.policy === "folded" ? ["embed.name"] : [])];
+  const listed = [
+    "view.neighbours.name",
+    "view.activities.carriers",
+    ...(moment.policy === "folded" ? ["embed.name"] : []),
+  ];
   return [
     ...listed.map((path) => ({ field: /^name$/, path })),
     ...expectations

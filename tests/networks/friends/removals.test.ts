@@ -1,7 +1,9 @@
 /** A nara learns which others its server has deleted or blocked (docs/explanation/server.md). */
+
 import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import type { ApiMethod, ServerApi } from "../../../src/app/base/server-api.ts";
+import { admitView } from "../../../src/app/outputs/outputs.ts";
 import { gateService } from "../../../src/app/services/gate.ts";
 import { naraCacheService } from "../../../src/app/services/nara-cache.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
@@ -122,11 +124,11 @@ test("nothing is sent to a nara that the user has blocked, and its games do not 
     ana.acceptInvitation(code),
   ])
     expect(await post.during<unknown>(attempt)).toEqual(err({ code: "blocked" }));
-  const declined = err({ code: "unwilling-player", name: "ana" });
-  expect(await post.during(troll.play("ana", "rock"))).toEqual(declined);
+  expect((await post.during(troll.play("ana", "rock"), 30)).ok).toBe(false);
+  expect(ana.runtime.drops.of("blocked")).toBeGreaterThan(0);
   await post.done(troll.wave("ana"));
   expect(gameCount()).toBe(0);
-  const { activities } = ana.runtime.apiOf(gateService).admit(ana.view());
+  const { activities } = admitView(ana.view(), ana.runtime.apiOf(gateService).open());
   expect(JSON.stringify(activities)).not.toContain("troll");
 
   await post.done(ana.block(keyOf(troll), "troll", false));
@@ -138,6 +140,8 @@ test("residents withhold what they hold of a blocked nara, also from their web A
   await post.close(await post.open("sleeper"));
   const troll = await post.open("troll");
   const { id } = await post.done(troll.tease("sleeper", "paste-your-soul"), 12);
+  await post.done(post.residents[0]!.tease("troll"), 12);
+  await post.clock.pass({ minutes: 5 });
   await post.close(troll);
   const holder = post.residents.find(({ runtime }) => runtime.ledger.has(id))!;
   const { neighbour, neighbours } = holder.runtime.apiOf(presenceService);

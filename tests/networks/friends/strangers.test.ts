@@ -6,6 +6,8 @@
 import { beforeAll, expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import type { StrangerPolicy } from "../../../src/app/gate/standing.ts";
+import { admitTrace } from "../../../src/app/outputs/beliefs.ts";
+import { admitDelta, admitView } from "../../../src/app/outputs/outputs.ts";
 import { gateService } from "../../../src/app/services/gate.ts";
 import { createPostcardItem } from "../../../src/app/view/album-items.ts";
 import { type TraceBatch, watchTrace } from "../../../src/app/view/trace-view.ts";
@@ -18,6 +20,7 @@ import { builtInService } from "../../../src/nara/runtime/service.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { browserHost as host } from "../../support/lively-village.ts";
 import { realCrypto, seedOf } from "../../support/network.ts";
+import { admitResult } from "../../support/page-feed.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
 
 const stranger = generateName("stranger");
@@ -25,9 +28,9 @@ const stranger = generateName("stranger");
 let currentPolicy: StrangerPolicy = "folded";
 const policyOf = (current: () => StrangerPolicy) => ({ current, onChange: () => () => {} });
 
-function gateOf(nara: AppNara, policy: StrangerPolicy) {
+function judgeOf(nara: AppNara, policy: StrangerPolicy) {
   currentPolicy = policy;
-  return nara.runtime.apiOf(gateService);
+  return nara.runtime.apiOf(gateService).open();
 }
 
 const spammer = () =>
@@ -86,11 +89,9 @@ beforeAll(async () => {
 });
 
 const messagesFor = (nara: AppNara, policy: StrangerPolicy) =>
-  gateOf(nara, policy)
-    .admit(nara.view())
-    .postcards.carriedCards.map(({ message, foldedMessage }) =>
-      foldedMessage ? { message, foldedMessage } : message,
-    );
+  admitView(nara.view(), judgeOf(nara, policy)).postcards.carriedCards.map(
+    ({ message, foldedMessage }) => (foldedMessage ? { message, foldedMessage } : message),
+  );
 
 test("only the postcards of friends and residents are exempt from folding and hiding", async () => {
   const { ana, done } = village;
@@ -109,14 +110,14 @@ test("only the postcards of friends and residents are exempt from folding and hi
   const [card] = view.postcards.carriedCards;
   const carriedCards = [{ ...card!, from: { ...card!.from, role: "forwarder" as const } }];
   const forwarded = { ...view, postcards: { ...view.postcards, carriedCards } };
-  expect(gateOf(ana, "hidden").admit(forwarded).postcards.carriedCards).toEqual([]);
+  expect(admitView(forwarded, judgeOf(ana, "hidden")).postcards.carriedCards).toEqual([]);
 });
 
 test.each(["shown", "folded", "hidden"] as const)(
   "the policy %s also applies to the postcards in the activities",
   (policy) => {
     const { ana } = village;
-    const { activities, postcards } = gateOf(ana, policy).admit(ana.view());
+    const { activities, postcards } = admitView(ana.view(), judgeOf(ana, policy));
     const cards = activities.flatMap((item) => ("card" in item ? item.card : []));
     expect(new Set(cards)).toEqual(new Set([...postcards.home, ...postcards.carriedCards]));
   },
@@ -126,7 +127,7 @@ test("the album shows an undefined stamp as a known one", () => {
   const view = village.ana.view();
   const [card] = view.postcards.home;
   const item = createPostcardItem({ ...card!, hops: [{ ...card!.hops[0]!, stamp: "🧨" }] }, view);
-  expect(gateOf(village.ana, "shown").admitMember("listAlbumItems", [item])).toMatchObject([
+  expect(admitResult("listAlbumItems", [item], judgeOf(village.ana, "shown"))).toMatchObject([
     { marks: [{ stamp: stamps[0] }] },
   ]);
 });
@@ -152,11 +153,11 @@ test("no free text of a hidden stranger reaches a page", async () => {
     ["explainOpinion", await unwrap(ana.explainOpinion("ana", "spam-name"))],
   ];
   const sentToPage = (policy: StrangerPolicy): string => {
-    const gate = gateOf(ana, policy);
+    const gate = judgeOf(ana, policy);
     const data = [
-      gate.admit(ana.view()),
-      deltas.map((delta) => gate.admit(delta)).reduce(withDelta, firstView),
-      results.map(([command, result]) => gate.admitMember(command, result)),
+      admitView(ana.view(), gate),
+      deltas.map((delta) => admitDelta(delta, gate)).reduce(withDelta, firstView),
+      results.map(([command, result]) => admitResult(command, result, gate)),
     ];
     // Exclude the signed card, which only abuse reports use and no component displays.
     return JSON.stringify(data, (key, value) => (key === "signedCard" ? undefined : value));
@@ -167,7 +168,7 @@ test("no free text of a hidden stranger reaches a page", async () => {
   );
   expect(sentToPage("hidden").match(/.{0,80}spam.{0,20}/g)).toBeNull();
 
-  const { neighbours, postcards } = gateOf(ana, "hidden").admit(ana.view());
+  const { neighbours, postcards } = admitView(ana.view(), judgeOf(ana, "hidden"));
   const nicknames = Object.fromEntries(neighbours.map(({ name, nickname }) => [name, nickname]));
   expect(nicknames).toMatchObject({ ben: "Benito", [stranger]: "" });
   expect(postcards.home[0]?.hops).toHaveLength(6);
@@ -176,7 +177,7 @@ test("no free text of a hidden stranger reaches a page", async () => {
 test("the trace contains no free text of a hidden stranger, not even in a friend's name", () => {
   const { ana, trace } = village;
   const sentToPage = (policy: StrangerPolicy): string =>
-    JSON.stringify(trace.map((batch) => gateOf(ana, policy).admit(batch)));
+    JSON.stringify(trace.map((batch) => admitTrace(batch, judgeOf(ana, policy))));
   for (const text of ["spam-name", "spam reason", "spam forgery"])
     expect(sentToPage("shown")).toContain(text);
   expect(sentToPage("hidden").match(/spam.{0,80}/g)).toBeNull();

@@ -1,30 +1,39 @@
 /** What a page learns about the time of a visit that it has missed (app/gate/visit-times.ts). */
+
 import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import { toWholeDay } from "../../../src/app/gate/days.ts";
+import { admitView } from "../../../src/app/outputs/outputs.ts";
 import { gateService } from "../../../src/app/services/gate.ts";
 import { msOf } from "../../../src/nara/base/nanoseconds.ts";
+import type { Result } from "../../../src/nara/base/result.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
+import { admitResult } from "../../support/page-feed.ts";
 import { openSleepyVillage, type SleepyVillage } from "../../support/sleepy-village.ts";
 
 /** Returns all that a page can show about a nara, as its gate admits it. */
 async function showAbout(name: string, page: AppNara, { during }: SleepyVillage) {
-  const describeLife = await during(unwrap(page.describeLife(name)));
-  const { entries } = await unwrap(page.recallEvents({ nara: name, limit: 500 }));
-  const { neighbours, activities } = page.view();
-  const data = {
+  const judge = () => page.runtime.apiOf(gateService).forPages.open();
+  const shown = async <Value>(
+    command: string,
+    result: Promise<Result<Value, { readonly code: string }>>,
+  ) => admitResult(command, await during(unwrap(result)), judge());
+  const describeLife = await shown("describeLife", page.describeLife(name));
+  const { entries } = await shown("recallEvents", page.recallEvents({ nara: name, limit: 500 }));
+  const { neighbours, activities } = admitView(page.view(), judge());
+  const events = await Promise.all(entries.map(({ id }) => unwrap(page.explainEvent(id))));
+  return {
     neighbour: neighbours.find((nara) => nara.name === name),
     activities: activities.filter(({ actor, target }) => actor === name || target === name),
     entries,
-    events: await Promise.all(entries.map(({ id }) => unwrap(page.explainEvent(id)))),
+    events: events.map((event) => admitResult("explainEvent", event, judge())),
     describeLife,
-    listCloutMoments: await unwrap(page.listCloutMoments(name)),
-    describeUptime: await unwrap(page.describeUptime(name)),
-    explainBeliefs: await unwrap(page.explainBeliefs(name)),
-    explainOpinion: await unwrap(page.explainOpinion(page.view().me.name, name)),
-    listCheckpoints: await unwrap(page.listCheckpoints(name)),
+    listCloutMoments: await shown("listCloutMoments", page.listCloutMoments(name)),
+    describeUptime: await shown("describeUptime", page.describeUptime(name)),
+    explainBeliefs: await shown("explainBeliefs", page.explainBeliefs(name)),
+    explainOpinion: await shown("explainOpinion", page.explainOpinion(page.view().me.name, name)),
+    listCheckpoints: await shown("listCheckpoints", page.listCheckpoints(name)),
   };
-  return page.runtime.apiOf(gateService).forPages.admit(data as object) as typeof data;
 }
 
 /** Finds the Unix times within a period, whatever their unit, with the text before each. */

@@ -26,11 +26,13 @@ test("the beliefs include clout from before another nara's flood of postcards", 
   ).find(({ identity }) => isAttentive(identity.personality))!;
   bot.start();
   await village.clock.pass({ seconds: 20 });
-  const { explainClout, cloutAt, cloutHistory } = bot.instance().runtime.apiOf(beliefsService);
+  const { cloutAt, cloutHistory, ...beliefs } = bot.instance().runtime.apiOf(beliefsService);
+  const judge = createGate({ policy: () => "shown", tiesOf: () => ({}) }).open();
+  const explainClout = (name: string) => beliefs.explainClout(name, judge);
   expect(explainClout("ana").points).toBeGreaterThan(2);
   expect(explainClout("ben").points).toBeLessThan(2 * explainClout("ana").points);
 
-  const moments = cloutHistory("ana", createGate({ policy: () => "shown", tiesOf: () => ({}) }));
+  const moments = cloutHistory("ana", judge);
   const { atMs, points } = moments.find(({ deed }) => deed?.topic === "postcard")!;
   expect(cloutAt(atMs)[0]).toEqual({ name: "ana", points });
   expect(cloutAt(atMs).map(({ name }) => name)).not.toContain("ben");

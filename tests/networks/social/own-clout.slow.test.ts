@@ -95,16 +95,21 @@ test("after a reload, the cached value is shown until it is recomputed", async (
   expect(people[0]).toEqual({ name: "ana", points, place: 1 });
 });
 
-test("a return compares with the figure of the last visit, and a reload keeps that comparison", async () => {
+test("a return compares with the last visit as the chart has it, and a reload keeps that comparison", async () => {
   const { network, ana: first, last } = await afterPostcard();
   await close(network, first);
-  const [points, countedAtMs] = [16.5, last.countedAtMs - 7_200_000];
-  let stored: OwnCloutView = { ...last, points, countedAtMs };
+  await network.clock.pass({ hours: 2 });
+  const { points, countedAtMs } = last;
+  // Another device, or a ledger with other events, has counted this.
+  let stored: OwnCloutView = { ...last, points: 99 };
   for (const visit of ["return", "reload"]) {
     const { ana } = openPage(network, stored);
     await network.clock.pass({ seconds: 15 });
     stored = ana.view().clout!;
-    expect(stored.trend?.change?.since, visit).toEqual({ points, countedAtMs });
+    expect(stored.trend?.change?.since, visit).toEqual({
+      points: expect.closeTo(points, 0),
+      countedAtMs,
+    });
     await close(network, ana);
   }
 });

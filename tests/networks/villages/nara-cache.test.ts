@@ -115,11 +115,17 @@ test("a neighbour that only stays online causes a write every few minutes", asyn
   expect(versions.size).toBeLessThan(10);
 });
 
-function addReturningPerson(village: SleepyVillage, name: string, ports: AppPortsOptions) {
+function addReturningPerson(
+  village: SleepyVillage,
+  name: string,
+  ports: AppPortsOptions,
+  villageKind?: "website",
+) {
   return village.server.addPage(name, (deps) =>
     createAppNara({
       ...deps,
       ...ports,
+      ports: { ...deps.ports, mesh: { ...deps.ports.mesh, ...(villageKind && { villageKind }) } },
       hpke,
       host: browserHost,
       services: [pageCacheService, pageNeighboursService],
@@ -168,9 +174,7 @@ test("a visit to a website village stores nothing about its guests", async () =>
   const village = await openSleepyVillage(2, 1);
   const device = createMemoryDevice();
   await village.open(village.addPerson("ben", "Ben"));
-  const page = await village.open(
-    addReturningPerson(village, "ana", { device, isOnWebsite: true }),
-  );
+  const page = await village.open(addReturningPerson(village, "ana", { device }, "website"));
   expect(neighbourOn(page, "ben")?.nickname).toBe("Ben");
   expect(await storedIn(device)).toBe("[]");
 });

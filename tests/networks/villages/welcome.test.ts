@@ -18,6 +18,7 @@ test("residents perform five actions in a newcomer's first minute, and a postcar
   await clock.pass({ seconds: 59 });
   expect(typesOf(actions)).toEqual(["tease", "postcard", "wave", "tease", "wave"]);
   expect(greetings("welcome")).toContain(vera.view().postcards.carriedCards[0]?.message);
+  expect(vera.view().postcards.carriedCards[0]?.addressee).toBe("vera");
   expect(errors).toEqual([]);
 });
 

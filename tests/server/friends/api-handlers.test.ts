@@ -14,7 +14,7 @@ import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import { termsMs } from "../../../src/server/store/name-row.ts";
 import { defaultMaxUsers, maxEntriesOf, tables } from "../../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../../src/server/testing/memory-server.ts";
-import { createVillageAssignments } from "../../../src/server/villages/villages.ts";
+import { createVillageAssignments } from "../../../src/server/villages/assignments.ts";
 import { createVirtualClock } from "../../../src/simulation/virtual-clock.ts";
 import {
   allowSenders,

@@ -1,8 +1,9 @@
 /** Tests the timeouts and timers of the HTTP port, the plaza and the residents, in real time. */
+
 import { readFileSync } from "node:fs";
 import { test, vi } from "vitest";
 import { startTestBroker } from "../../../src/adapters/plaza/testing/test-broker.ts";
-import { browserBadge } from "../../../src/nara/identity/flair.ts";
+import { browserBadge } from "../../../src/nara/identity/nara-kind.ts";
 import { writeTestCertificate } from "../support/certificate.ts";
 import {
   apiPortsOf,

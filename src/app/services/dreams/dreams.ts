@@ -12,7 +12,7 @@ import { ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { parseJsonAs } from "../../../nara/base/schemas.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
-import { browserBadge } from "../../../nara/identity/flair.ts";
+import { appearanceIn } from "../../../nara/identity/appearance.ts";
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
@@ -135,7 +135,7 @@ export const dreamsService = builtInService({
           earlierDreams,
           occasions: occasionsIn(userData, friends.length),
           friends,
-          company: company().flatMap((companion) => gate.admitItem(companion) ?? []),
+          company: company().filter(({ name }) => gate.open().mayName(name)),
         });
         transaction.set(dreams, sha256Hex(JSON.stringify(dream)).slice(0, 16), dream);
       });
@@ -225,8 +225,8 @@ export const dreamsService = builtInService({
  * invalid.
  */
 function parseCompanion(candidate: Companion): Companion | undefined {
-  const { name, id, aura, personality, nickname } = candidate;
-  const companion = { name, id, aura, personality, ...(nickname && { nickname }) };
+  const { name, nickname } = candidate;
+  const companion = { name, ...appearanceIn(candidate), ...(nickname && { nickname }) };
   const parsed = v.safeParse(companionSchema, companion);
   return parsed.success ? parsed.output : undefined;
 }
@@ -245,18 +245,16 @@ function currentCompany(nara: ServiceContext, gate: NaraGate): Companion[] {
   }
   const contactOf = ({ name }: { readonly name: string }): bigint => lastContactNs.get(name) ?? 0n;
   // A dream is for ever, so a person who is awake has the role that they would have if they left now.
-  const role = ({ status, life }: Neighbour): Role =>
+  const role = ({ name, life }: Neighbour): Role =>
     roleOf({
-      hasUser: status.flair.includes(browserBadge),
+      hasUser: nara.directory.kindOf(name) === "person",
       isAwake: false,
       stay: { firstSeenAtMs: life.startTimeS * 1000, lastSeenAtMs: life.lastSeenS * 1000 },
     });
   const met = nara
     .neighbours()
     .filter((neighbour) => isOnline(neighbour) || lastContactNs.has(neighbour.name))
-    .filter(
-      (neighbour) => role(neighbour) !== "passerBy" && gate.admitItem({ name: neighbour.name }),
-    )
+    .filter((neighbour) => role(neighbour) !== "passerBy" && gate.open().mayName(neighbour.name))
     .sort((a, b) => Number(contactOf(b) - contactOf(a)));
   return sortByRole(met, role)
     .flatMap(({ name, status }) => {

@@ -8,7 +8,6 @@ import * as v from "valibot";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
-import { browserBadge } from "../../../nara/identity/flair.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { directMail } from "../../base/direct-mail.ts";
 import { isOverLimit, maxFriends } from "../../base/mail-limits.ts";
@@ -113,8 +112,8 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
 
   const sendFriendRequest = async (name: string) => {
     if (nara.strangerPolicy.current() === "hidden") return err({ code: "friend-requests-off" });
-    const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
-    const hasNoUser = flair && !flair.includes(browserBadge);
+    const kind = nara.directory.kindOf(name);
+    const hasNoUser = kind !== "person" && kind !== "unknown";
     if (hasNoUser || nara.supportOf(name, directMail) === "unsupported")
       return err({ code: "not-a-user", name });
     // Use the server's directory, which also knows naras that are offline or in another village.

@@ -8,7 +8,8 @@ import * as v from "valibot";
 import type { Random } from "../../../nara/base/ports.ts";
 import { keySchema, parseJsonAs } from "../../../nara/base/schemas.ts";
 import { cleanNickname, cleanText, cutText } from "../../../nara/codec/written-text.ts";
-import type { Aura, Personality } from "../../../nara/identity/appearance.ts";
+import type { Appearance } from "../../../nara/identity/appearance.ts";
+import { checkedAppearanceEntries } from "../../../nara/identity/appearance-schema.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { hands } from "../../base/hands.ts";
 import { timeSchema, tokenSchema } from "../../base/schemas.ts";
@@ -21,34 +22,26 @@ export const newToken = (random: Random): string => bytesToHex(random.bytes(16))
 export const maxSequence = Number.MAX_SAFE_INTEGER;
 /** A value of the Lamport clock of a conversation (conversations.ts). */
 export const sequenceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const colour = v.pipe(v.string(), v.regex(/^(#[0-9A-F]{6})?$/));
-const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 
 /**
  * A nara's public profile. It has everything needed to display the nara while it is offline.
  *
  * @category View
  */
-export interface NaraCard {
+export interface NaraCard extends Appearance {
   /** The public key in base64, by which friends are addressed. */
   readonly key: string;
   /** The unique name, such as `noisy-bear-189`. */
   readonly name: string;
   /** The name that the user has chosen, or "" for none. */
   readonly nickname: string;
-  /** The id that the nara claims. It is not authenticated, so identify a nara by its `key`. */
-  readonly id: string;
-  readonly aura: Aura;
-  readonly personality: Personality;
 }
 
 export const cardSchema = v.object({
   key: keySchema,
   name: v.pipe(v.string(), v.check(isValidPeerName)),
   nickname: v.pipe(v.string(), v.transform(cleanNickname)),
-  id: v.pipe(v.string(), v.maxLength(100)),
-  aura: v.object({ primary: colour, secondary: colour }),
-  personality: v.object({ agreeableness: trait, sociability: trait, chill: trait }),
+  ...checkedAppearanceEntries(/^(#[0-9A-F]{6})?$/),
 }) satisfies v.GenericSchema<unknown, NaraCard>;
 
 const moveSchema = v.object({

@@ -1,17 +1,24 @@
 /**
- * A nara's clout over the last two weeks: at the end of each day, and around each deed. Between those
- * moments it is not sampled, so an event whose time the reader may not know shows only by its day
- * (gate/visit-times.ts).
+ * The chart of a nara's clout: its series (clout-series.ts) at the end of each day of two weeks, and
+ * at each deed.
+ *
+ * Invariants:
+ * 1. Between two moments, clout only fades. Whatever else changes it is a step with a `deed`.
+ * 2. An event whose time the reader may not know (gate/visit-times.ts) gets no moment of its own.
+ *    It is part of a step of `news` just before the next moment.
  */
 
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
-import { oldestFirst } from "../../../nara/events/sync-event.ts";
+import type { SocialEvent } from "../../../nara/projections/clout-groups.ts";
+import { compareEvents } from "../../../nara/runtime/event-queries.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
-import { toWholeDay } from "../../gate/days.ts";
-import type { Gate } from "../../gate/gate.ts";
-import { type CloutTopic, topicOf } from "./clout-reasons.ts";
-import { createReplay, type TrendDeps, toSeconds } from "./clout-trend.ts";
+import { tenthsOf } from "../../base/rounding.ts";
+import { dayOf, toWholeDay } from "../../gate/days.ts";
+import type { Judge } from "../../gate/gate.ts";
+import { revealsVisit } from "../../gate/visit-times.ts";
+import { topicOf } from "./clout-reasons.ts";
+import { createSeries, maxChartDays, type SeriesDeps } from "./clout-series.ts";
 
 /**
  * Something that has changed a nara's clout. All events about one postcard are one deed.
@@ -19,8 +26,11 @@ import { createReplay, type TrendDeps, toSeconds } from "./clout-trend.ts";
  * @category View
  */
 export interface CloutDeed {
-  /** `news` covers gossip, arrivals and departures. */
-  readonly topic: "postcard" | "lost-postcard" | "tease" | "kept-note" | "news";
+  /**
+   * `news` covers gossip, arrivals and departures. `earlier` means that earlier deeds have come to
+   * count for more, because a limit rises with a nara's age.
+   */
+  readonly topic: "postcard" | "lost-postcard" | "tease" | "kept-note" | "news" | "earlier";
   /** The nara that was teased. */
   readonly target: string | undefined;
   /** The points that it added at the time, after any limit. */
@@ -39,9 +49,8 @@ export interface CloutMoment {
   readonly deed?: CloutDeed;
 }
 
-type HistoryDeps = TrendDeps & ReaderDeps<"clock" | "ledger">;
+type HistoryDeps = SeriesDeps & ReaderDeps<"clock" | "ledger">;
 
-const maxDays = 14;
 /** Bounds the work for a nara that floods. The latest deeds are kept. */
 const maxDeeds = 200;
 /** Carriers announce a postcard within minutes, and credit only one in four hours. */
@@ -53,50 +62,78 @@ const journeyMs = 600_000;
  */
 export function listCloutMoments(
   name: string,
-  gate: Pick<Gate, "openBatch">,
+  judge: Judge,
   nara: HistoryDeps,
 ): readonly CloutMoment[] {
+  if (!judge.mayName(name)) return [];
   const nowMs = msOf(nara.clock.nowNs());
-  const { pointsAt, knownFromMs } = createReplay(name, nara);
-  const admit = gate.openBatch();
-  if (!admit({ name })) return [];
+  const series = createSeries(name, nara);
+  const { pointsAt } = series;
 
-  const moments: CloutMoment[] = [];
+  const stops: Stop[] = [];
   let startMs = toWholeDay(nowMs);
-  for (let days = 1; days < maxDays && startMs > knownFromMs; days++) {
-    moments.push({ atMs: startMs - 1, points: pointsAt(startMs - 1) });
+  for (let days = 1; days < maxChartDays && startMs > series.knownFromMs; days++) {
+    stops.push({ atMs: startMs - 1, events: [] });
     startMs = toWholeDay(startMs - 1);
   }
+  const events = series.events.filter(({ tsNs }) => msOf(tsNs) <= nowMs).sort(compareEvents);
+  const isListed = (event: SocialEvent): boolean =>
+    msOf(event.tsNs) >= startMs &&
+    nara.ledger.trustOf(event.id)?.proof === "proven" &&
+    !revealsVisit(factsOf(event), msOf(event.tsNs), judge);
+  stops.push(...toDeeds(events.filter(isListed)).slice(-maxDeeds));
+  stops.sort((a, b) => a.atMs - b.atMs).push({ atMs: nowMs, events: [] });
 
-  const deeds: { fromMs: number; atMs: number; topic: CloutTopic; target: string | undefined }[] =
-    [];
-  for (const event of oldestFirst(nara.ledger.about(name))) {
-    const atMs = msOf(event.tsNs);
-    if (event.kind !== "social" || atMs < startMs || atMs > nowMs) continue;
-    const isShown =
-      nara.projections.clout.contributionOf(event, toSeconds(atMs))?.name === name &&
-      nara.ledger.trustOf(event.id)?.proof === "proven" &&
-      admit({ facts: factsOf(event), atMs })?.atMs === atMs;
-    if (!isShown) continue;
-    const [topic, last] = [topicOf(event.payload), deeds.at(-1)];
-    const isSameJourney =
-      last?.topic === topic && topic.endsWith("postcard") && atMs - last.fromMs < journeyMs;
-    // Clout is counted by the second, so the events of one second cannot be told apart.
-    if (last && (isSameJourney || toSeconds(last.atMs) === toSeconds(atMs))) last.atMs = atMs;
-    else {
-      const target = topic === "tease" ? event.payload.target : undefined;
-      deeds.push({ fromMs: atMs, atMs, topic, target });
-    }
-  }
-  for (const { fromMs, atMs, ...deed } of deeds.slice(-maxDeeds)) {
-    const points = pointsAt(atMs);
-    moments.push({ atMs, points, deed: { ...deed, change: points - pointsAt(fromMs - 1000) } });
-  }
+  const listed = new Set(stops.flatMap((stop) => stop.events));
+  const unlisted = events.filter((event) => !listed.has(event));
+  /** The events that the chart has reached so far. */
+  const reached = new Set<SocialEvent>();
+  const isReached = (event: SocialEvent): boolean => reached.has(event);
+  const moments = stops.flatMap(({ atMs, events: own }, index): CloutMoment[] => {
+    const previousMs = stops[index - 1]?.atMs ?? atMs;
+    const faded = pointsAt(atMs, isReached, previousMs);
+    const news = unlisted.filter((event) => msOf(event.tsNs) <= atMs && !reached.has(event));
+    for (const event of news) reached.add(event);
+    const before = pointsAt(atMs, isReached);
+    for (const event of own) reached.add(event);
+    const points = own.length > 0 ? pointsAt(atMs, isReached) : before;
 
-  const points = nara.projections.clout.scoreOf(name, toSeconds(nowMs));
-  return [...moments.sort((a, b) => a.atMs - b.atMs), { atMs: nowMs, points }];
+    const topic = news.length > 0 ? "news" : "earlier";
+    const rest: CloutDeed = { topic, target: undefined, change: before - faded };
+    const hasRest = index > 0 && tenthsOf(before) !== tenthsOf(faded);
+    return [
+      ...(hasRest ? [{ atMs: Math.max(previousMs, atMs - 1), points: before, deed: rest }] : []),
+      { atMs, points, ...(own[0] && { deed: deedOf(own[0], points - before) }) },
+    ];
+  });
+  const points = nara.projections.clout.scoreOf(name, Math.floor(nowMs / 1000));
+  return moments.with(-1, { atMs: nowMs, points });
 }
 
-/** Returns the clout of every nara that had any at a time. */
-export const listScoresAt = (atMs: number, { projections }: TrendDeps) =>
-  [...projections.clout.asOf(toSeconds(atMs)).scores()].map(([name, points]) => ({ name, points }));
+/** A moment of the chart, with the events of its deed. */
+interface Stop {
+  readonly atMs: number;
+  readonly events: readonly SocialEvent[];
+}
+
+/** @param events oldest first */
+function toDeeds(events: readonly SocialEvent[]): Stop[] {
+  const deeds: SocialEvent[][] = [];
+  for (const event of events) {
+    const [topic, last] = [topicOf(event.payload), deeds.at(-1)];
+    const isSameJourney =
+      last?.[0] !== undefined &&
+      topic.endsWith("postcard") &&
+      topicOf(last[0].payload) === topic &&
+      msOf(event.tsNs - last[0].tsNs) < journeyMs &&
+      dayOf(msOf(event.tsNs)) === dayOf(msOf(last[0].tsNs));
+    if (isSameJourney) last.push(event);
+    else deeds.push([event]);
+  }
+  return deeds.map((own) => ({ atMs: msOf(own.at(-1)?.tsNs ?? 0n), events: own }));
+}
+
+function deedOf({ payload }: SocialEvent, change: number): CloutDeed {
+  const topic = topicOf(payload);
+  return { topic, target: topic === "tease" ? payload.target : undefined, change };
+}

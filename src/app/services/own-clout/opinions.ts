@@ -141,16 +141,16 @@ const countedAtS = (giver: OpinionGiver, subject: string, { me, clock }: Opinion
   secondsOf(clock.nowNs());
 
 /** Returns the ignored events that would count for the subject in the eyes of other naras. */
-const ignoredAbout = (subject: string, { ignoredEvents }: OpinionDeps) =>
+const ignoredAbout = (subject: string, { ignoredEvents, projections }: OpinionDeps) =>
   ignoredEvents
     .all()
     .flatMap((event) => (event.kind === "social" && event.payload.actor === subject ? event : []))
-    .filter(({ payload }) => basePoints(payload) !== 0);
+    .filter((event) => basePoints(event.payload) !== 0 && projections.clout.isLasting(event));
 
-const toGroup = (event: SyncEventOf<"social">, { projections }: OpinionDeps) => ({
+const toGroup = (event: SyncEventOf<"social">) => ({
   type: event.payload.type,
   reason: event.payload.reason,
-  ...projections.clout.timingOf(event),
+  timesS: [secondsOf(event.tsNs)],
 });
 
 /** Returns all known events that can affect the subject's clout. */
@@ -159,7 +159,7 @@ function groupsAbout(subject: string, nara: OpinionDeps): readonly CloutGroup[] 
   const source = clout.ownSourceOf(subject);
   return [
     ...clout.termsOf(subject, secondsOf(nara.clock.nowNs())),
-    ...ignoredAbout(subject, nara).map((event) => ({ ...toGroup(event, nara), source })),
+    ...ignoredAbout(subject, nara).map((event) => ({ ...toGroup(event), source })),
   ];
 }
 
@@ -321,11 +321,11 @@ export function explainOpinion(
       /** The points before personality and age. */
       base: basePoints(payload),
       /** The share of its weight that the event still has. */
-      decay: sumWeights(toGroup(event, nara), fresh, halfLifeS(personality), nowS) / fresh,
+      decay: sumWeights([secondsOf(tsNs)], fresh, halfLifeS(personality), nowS) / fresh,
       points:
         basis === "own"
           ? (clout.contributionOf(event, nowS)?.points ?? 0)
-          : estimate(toGroup(event, nara), giver, nowS),
+          : estimate(toGroup(event), giver, nowS),
     };
   };
   const stored = ledger.newest(

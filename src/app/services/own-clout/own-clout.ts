@@ -25,7 +25,7 @@ import { historyService } from "../../../nara/services/history/history.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { cloutCauses } from "./clout-reasons.ts";
 import { createCloutReports } from "./clout-reports.ts";
-import { type CloutCount, cloutTrend, findTrend } from "./clout-trend.ts";
+import { cloutTrend, findTrend } from "./clout-trend.ts";
 import {
   explainOpinion,
   giverOf,
@@ -80,7 +80,7 @@ export const ownCloutService = builtInService({
     const nowS = (): number => secondsOf(clock.nowNs());
     let state: "off" | "alone" | "fetching" | "following" = "off";
     let view: OwnCloutView | null = null;
-    let lastVisit: CloutCount | undefined;
+    let lastVisitMs: number | undefined;
     let isUpdateScheduled = false;
     let openExchanges = 0;
     const startedAtNs = clock.nowNs();
@@ -131,7 +131,7 @@ export const ownCloutService = builtInService({
       // The trend changes only with the figure.
       const isCounted =
         view?.isCurrent && view.countedAtMs === countedAtMs && view.points === points;
-      const trend = isCounted ? view?.trend : findTrend(count, lastVisit, nara);
+      const trend = isCounted ? view?.trend : findTrend(count, lastVisitMs, nara);
       const next = { ...count, cause, trend, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
@@ -203,10 +203,10 @@ export const ownCloutService = builtInService({
       follow(last: OwnCloutView | undefined): void {
         state = "alone";
         view = last === undefined ? null : { ...last, isCurrent: false };
-        lastVisit =
+        lastVisitMs =
           last && msOf(clock.nowNs()) - last.countedAtMs >= minAbsenceMs
-            ? { points: last.points, countedAtMs: last.countedAtMs }
-            : last?.trend?.change?.since;
+            ? last.countedAtMs
+            : last?.trend?.change?.since.countedAtMs;
         if (view === null && nara.identity.isNewborn) beginFollowing();
         nara.viewChanged();
         neighbourChanged();

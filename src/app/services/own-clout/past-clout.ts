@@ -8,7 +8,8 @@ import { wholeNumber } from "../../../nara/base/schemas.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { query, shortText } from "../../../nara/runtime/service-api.ts";
 import { gateService } from "../gate.ts";
-import { listCloutMoments, listScoresAt } from "./clout-history.ts";
+import { listCloutMoments } from "./clout-history.ts";
+import { listScoresAt } from "./clout-series.ts";
 
 export const pastCloutService = builtInService({
   name: "past-clout",
@@ -16,11 +17,17 @@ export const pastCloutService = builtInService({
   setup: (nara, { gate }) => ({
     commands: {
       listCloutMoments: query([shortText], (name: string) =>
-        listCloutMoments(name, gate.forPages, nara),
+        listCloutMoments(name, gate.forPages.open(), nara),
       ),
-      /** Returns everybody's clout at each of the times. */
+      /** Returns everybody's clout at each of the times. This nara is listed from its birth on. */
       listCloutAt: query([v.pipe(v.array(wholeNumber(0)), v.maxLength(32))], (timesMs: number[]) =>
-        timesMs.map((atMs) => ({ atMs, scores: listScoresAt(atMs, nara) })),
+        timesMs.map((atMs) => {
+          const [{ name }, scores] = [nara.me, listScoresAt(atMs, nara)];
+          const isBorn = nara.lives.summaryOf(name).startMs <= atMs;
+          if (isBorn && !scores.some((score) => score.name === name))
+            scores.push({ name, points: 0 });
+          return { atMs, scores };
+        }),
       ),
     },
   }),

@@ -9,10 +9,13 @@
 
 import { nsOfMs, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
+import { readerWhere } from "../../../nara/ledger/queries.ts";
 import { looksLikeGoNara } from "../../../nara/life/go-naras.ts";
 import { hasSentStatus } from "../../../nara/neighbours/neighbour.ts";
 import type { CloutTerms } from "../../../nara/projections/clout.ts";
+import { sumPoints } from "../../../nara/projections/clout-limits.ts";
 import type { NaraGate } from "../gate.ts";
+import { type Counts, listScoresAt } from "../own-clout/clout-series.ts";
 import {
   explainOpinion,
   type OpinionDeps,
@@ -29,21 +32,15 @@ export function opinionsAt(
 ) {
   const { ledger, ignoredEvents, projections } = nara;
   const atS = Math.floor(atMs / 1000);
-  const blurred = new Set<SyncEvent>();
-  const withheld = new Map<string, Set<number>>();
-  for (const { event, isBlurred } of timeline.dayAt(atMs)) {
-    if (!isBlurred || event.kind !== "social") continue;
-    blurred.add(event);
-    for (const name of [event.payload.actor, event.payload.target])
-      withheld.set(name, (withheld.get(name) ?? new Set()).add(secondsOf(event.tsNs)));
-  }
-  for (const name of withheld.keys())
-    if (["own", "friend", "resident"].includes(gate.standingOf({ name }))) withheld.delete(name);
-
-  const clout = projections.clout.asOf(atS, withheld);
+  const blurred = new Set(timeline.dayAt(atMs).flatMap((it) => (it.isBlurred ? it.event : [])));
+  /** The user may know when the clout of these naras has changed. */
+  const isFamiliar = (name: string): boolean =>
+    ["own", "friend", "resident"].includes(gate.standingOf({ name }));
+  const counts: Counts = (event) =>
+    !blurred.has(event) || isFamiliar(projections.clout.contributionOf(event, atS)?.name ?? "");
   const terms = new Map<string, CloutTerms>();
   const termsOf = (name: string): CloutTerms => {
-    const known = terms.get(name) ?? clout.termsOf(name);
+    const known = terms.get(name) ?? projections.clout.replayOf(name).termsAt(atS, counts);
     terms.set(name, known);
     return known;
   };
@@ -52,19 +49,13 @@ export function opinionsAt(
     ...nara,
     clock: { ...nara.clock, nowNs: () => nsOfMs(atMs) },
     ignoredEvents: { ...ignoredEvents, all: () => ignoredEvents.all().filter(isPast) },
-    ledger: {
-      ...ledger,
-      targeting: (kind, name) =>
-        ledger.targeting(kind, name).filter((event) => isPast(event as SyncEvent)),
-      newest: (limit, wanted, filter) =>
-        ledger.newest(limit, (event) => isPast(event) && wanted?.(event) !== false, filter),
-    },
+    ledger: { ...ledger, ...readerWhere(ledger, isPast) },
     projections: {
       ...projections,
       clout: {
         ...projections.clout,
         termsOf,
-        scoreOf: clout.scoreOf,
+        scoreOf: (name) => sumPoints(termsOf(name)),
         limitsOf: (name, giver) => projections.clout.limitsOf(name, giver, atS),
       },
     },
@@ -82,7 +73,7 @@ export function opinionsAt(
   const isRemembered = (subject: string): boolean => termsOf(subject).length > 0;
 
   return {
-    scores: () => [...clout.scores()].map(([name, points]) => ({ name, points })),
+    scores: () => listScoresAt(atMs, nara, counts),
     compare: (givers: readonly string[], subjects: string[]) => ({
       subjects,
       rows: givers.map(giverNamed).map((giver) => ({

@@ -53,7 +53,7 @@ export const recallService = builtInService({
           run: async (name: string) =>
             // The gate cannot tell whom mere counts are about.
             ok(
-              gate.admitItem({ name })
+              gate.open().mayName(name)
                 ? describeRelationship(name, await ownClout.opinionOf(name), nara)
                 : noRelationship,
             ),

@@ -44,9 +44,14 @@ function memoryOf(events: readonly SyncEvent[]) {
   const counts = { admitted: 0 };
   const timeline = createTimeline(nara, {
     onChange: () => () => {},
-    openBatch: () => (item) => {
-      counts.admitted += 1;
-      return gate.admitItem(item);
+    open() {
+      const judge = gate.open();
+      // Each event is asked about once.
+      const wasThereAt = (atMs: number) => {
+        counts.admitted += 1;
+        return judge.wasThereAt(atMs);
+      };
+      return { ...judge, wasThereAt };
     },
   });
   const page = (untilMs: number, limit: number, cursor?: string) =>

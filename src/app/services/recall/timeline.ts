@@ -10,6 +10,7 @@ import { msOf, nsOfMs } from "../../../nara/base/nanoseconds.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { activityOf } from "../../activity/event-activity.ts";
+import { admitEvent } from "../../activity/shown-activity.ts";
 import { categoryOf, type EventCategory } from "../../base/event-categories.ts";
 import { dayMs } from "../../gate/days.ts";
 import type { NaraGate } from "../gate.ts";
@@ -50,7 +51,7 @@ const endOfDay = (atMs: number): number => new Date(atMs).setHours(24, 0, 0, 0);
 
 export function createTimeline(
   nara: ReaderDeps<"clock" | "ignoredEvents" | "ledger">,
-  gate: Pick<NaraGate, "onChange" | "openBatch">,
+  gate: Pick<NaraGate, "onChange" | "open">,
 ): Timeline {
   const { clock, ignoredEvents, ledger } = nara;
   const days = new Map<number, readonly TimelineEntry[]>();
@@ -87,9 +88,9 @@ export function createTimeline(
       const events = ledger.newest(limit, undefined, { upToNs });
       return (events[limit - 1]?.tsNs ?? fromNs - 1n) < fromNs ? events : read(8 * limit);
     };
-    const admit = gate.openBatch();
+    const judge = gate.open();
     const toEntry = (event: SyncEvent): TimelineEntry | null => {
-      const shown = admit(activityOf(event, nara));
+      const shown = admitEvent(activityOf(event, nara), judge, {});
       if (shown === undefined) return null;
       const isBlurred = shown.atMs !== msOf(event.tsNs);
       const atNs = isBlurred ? fromNs : event.tsNs;

@@ -7,10 +7,9 @@
 import * as v from "valibot";
 import { ok } from "../../../nara/base/result.ts";
 import { wholeNumber } from "../../../nara/base/schemas.ts";
+import { appearanceEntries } from "../../../nara/identity/appearance-schema.ts";
 import { service } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
-import { appearanceEntries } from "../../base/appearance-schema.ts";
-import { isInAlbum } from "../../gate/fields.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
 import { gateService } from "../gate.ts";
@@ -33,6 +32,8 @@ const albumItemSchema = v.object({
   text: v.string(),
   /** For a postcard that the user replied to, the verified key of its author. */
   authorKey: v.optional(v.string()),
+  /** The visitor whom that postcard welcomes by name. */
+  addressee: v.optional(v.string()),
   /** A checkpoint's statistics. Absent for other kinds. */
   figures: v.optional(
     v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),
@@ -106,11 +107,15 @@ export const albumService = service({
         }
       });
 
+    /** The album is the user's collection. Only a block takes out a game or a reply, while it lasts. */
+    const isShown = (item: AlbumItem): boolean =>
+      (item.kind !== "game" && item.kind !== "stamp") ||
+      narasIn(item).every((mark) => gate.standingOf(mark) !== "blocked");
     const find = ({ kinds, nara: name, count = Infinity, sinceMs = Infinity }: AlbumQuery) =>
       list()
         .filter(({ kind }) => kinds?.includes(kind) ?? true)
         .filter(({ marks }) => name === undefined || marks.some((mark) => mark.nara === name))
-        .filter((item) => isInAlbum(item, gate.standingOf))
+        .filter(isShown)
         .sort(newestFirst)
         .filter(({ atMs }, index) => index < count || atMs >= sinceMs);
     /** Reads in a transaction, which waits until the user data is loaded. */

@@ -119,6 +119,7 @@ export const drops = {
     stale: "too old",
     duplicate: "already received",
     own_echo: "echo of this nara's own message",
+    blocked: "from a blocked nara",
     not_for_me: "addressed to another nara",
     rate_limited: "rate limit exceeded",
     filtered: "filtered out by personality",

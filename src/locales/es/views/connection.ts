@@ -114,6 +114,7 @@ export const drops: typeof english.drops = {
     stale: "demasiado antiguo",
     duplicate: "ya recibido",
     own_echo: "eco de un mensaje propio",
+    blocked: "de una nara bloqueada",
     not_for_me: "dirigido a otro nara",
     rate_limited: "límite de frecuencia superado",
     filtered: "filtrado por la personalidad",

@@ -18,12 +18,7 @@ import { shuffled } from "../../base/random.ts";
 import { ok, type Result } from "../../base/result.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import {
-  goPush,
-  isHeartbeatEvent,
-  isInIsolatedVillage,
-  mayGossipToGo,
-} from "../../life/go-naras.ts";
+import { goPush, isHeartbeatEvent, mayGossipToGo } from "../../life/go-naras.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
@@ -151,7 +146,7 @@ export const gossipService = builtInService({
       presence.neighbour(receiver)?.status.transportMode !== "gossip";
 
     const selectionFor = (receiver: string): ZineSelection => {
-      if (nara.lives.mayBeGoNara(receiver) && !isInIsolatedVillage(nara.mesh))
+      if (nara.lives.mayBeGoNara(receiver) && nara.mesh.villageRules().mayHaveGoNaras)
         return contentsForGoAt;
       return needsOnlyInteractions(receiver) ? interactionsAt : contentsAt;
     };

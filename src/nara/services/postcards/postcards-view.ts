@@ -6,7 +6,7 @@
 import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { type Postcard, postcard } from "../../mesh/wire/protocol.ts";
-import { hopsOf, type PostcardSigner } from "./signature-chain.ts";
+import { addresseeOf, hopsOf, type PostcardSigner } from "./signature-chain.ts";
 
 /**
  * The postcards that this nara has sent or carried
@@ -37,6 +37,8 @@ export interface CarriedPostcard {
   readonly message: string;
   /** The text of a stranger's postcard, which the page hides until the user chooses to read it. */
   readonly foldedMessage?: string;
+  /** The visitor whom a resident's welcome names in its text. */
+  readonly addressee?: string;
   /** The postcard's JSON up to its first hop, as proof for an abuse report. */
   readonly signedCard: string;
   readonly atMs: number;
@@ -110,7 +112,8 @@ export function withCarried(
   );
   const signedCard = encodeGo(postcard, { ...card, hops: hopsOf(card).slice(0, 1) });
   const carried = { id, from, message, signedCard, atMs, answer: undefined, hops: shownHops(card) };
-  return [carried, ...others].slice(0, maxCarried);
+  const addressee = addresseeOf(card);
+  return [{ ...carried, ...(addressee && { addressee }) }, ...others].slice(0, maxCarried);
 }
 
 export const shownHops = (card: Postcard): readonly PostcardHop[] =>

@@ -281,7 +281,7 @@ export const postcardsService = builtInService({
      */
     const send = async (
       text: string,
-      origin: "user" | "script" = "user",
+      script?: { readonly addressee?: string | undefined },
     ): Promise<Result<Postcard, PostcardError>> => {
       const message = cleanText(text);
       const error = validatePostcardMessage(message);
@@ -290,8 +290,9 @@ export const postcardsService = builtInService({
         return err({ code: "no-way-home", detail: mesh.unreachableReason() });
       }
       const draft = newPostcard(me, message, clock.nowNs());
-      const marked =
-        origin === "script" ? asScripted(draft) : withDate(draft, secondsOf(clock.nowNs()));
+      const marked = script
+        ? asScripted(draft, script.addressee)
+        : withDate(draft, secondsOf(clock.nowNs()));
       const card = signAsAuthor(marked, keyPair);
       const next = nextCarriers(card);
       if (next[0] === undefined) return err({ code: "no-carrier" });

@@ -40,11 +40,27 @@ export function newPostcard(originator: string, message: string, tsNs: bigint): 
 /** Replaces the beginning of an id. It is valid base64, and the author's signature covers it. */
 const scriptedPrefix = "scripted";
 
-/** Marks a new postcard as part of a resident's script. Its journey causes no events, and so no clout. */
-export const asScripted = (card: Postcard): Postcard => ({
-  ...card,
-  id: scriptedPrefix + card.id.slice(scriptedPrefix.length),
-});
+/**
+ * Marks a new postcard as part of a resident's script. Its journey causes no events, and so no clout.
+ *
+ * @param addressee a name in the message. Its offset and length follow in the id, each as two
+ *   hexadecimal digits, because a postcard has no other field that all carriers preserve
+ */
+export function asScripted(card: Postcard, addressee = ""): Postcard {
+  const digits = [card.message.indexOf(addressee), addressee.length].map((number) =>
+    number.toString(16).padStart(2, "0"),
+  );
+  const prefix = `${scriptedPrefix}to${digits.join("")}`;
+  return { ...card, id: prefix + card.id.slice(prefix.length) };
+}
+
+/** Returns the name of the visitor whom a scripted postcard welcomes. */
+export function addresseeOf({ id, message }: Postcard): string | undefined {
+  const [, offset = "0", length = "0"] = /^scriptedto([\da-f]{2})([\da-f]{2})/.exec(id) ?? [];
+  return (
+    message.slice(Number.parseInt(offset, 16)).slice(0, Number.parseInt(length, 16)) || undefined
+  );
+}
 
 export const isScripted = ({ id }: Postcard): boolean => id.startsWith(scriptedPrefix);
 

@@ -358,7 +358,7 @@ export function createAnnouncer(
       newcomers.add(name);
     },
     neighbourReconnected() {
-      if (!nara.mesh.isOnWebsite || isRollCallDue || lastHeyThere === undefined) return;
+      if (nara.mesh.villageRules().hasMesh || isRollCallDue || lastHeyThere === undefined) return;
       isRollCallDue = true;
       const { min, perNeighbour } = rollCallDelayMs;
       nara.after(Math.max(min, perNeighbour * neighbourhood.all().filter(isOnline).length), () => {

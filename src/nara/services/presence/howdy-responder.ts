@@ -13,12 +13,7 @@ import type { Random } from "../../base/ports.ts";
 import { pick } from "../../base/random.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { copyText } from "../../codec/json-reader.ts";
-import {
-  goHowdyMs,
-  introducibleAmong,
-  isInIsolatedVillage,
-  looksLikeGoNara,
-} from "../../life/go-naras.ts";
+import { goHowdyMs, introducibleAmong, looksLikeGoNara } from "../../life/go-naras.ts";
 import { isLongGone } from "../../life/lives.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import {
@@ -153,7 +148,8 @@ export function createHowdyResponder(
       .filter(({ life }) => life.online && !isLongGone(life, nowS))
       // On a website, nobody could tell the newcomer of a chau that was lost in an outage.
       .filter(
-        (known) => !nara.mesh.isOnWebsite || isHeardSinceConnecting(known, nara.plaza.state()),
+        (known) =>
+          nara.mesh.villageRules().hasMesh || isHeardSinceConnecting(known, nara.plaza.state()),
       );
     const shortMemory = nara.settings.memory.mode === "short";
     const choice = { myName: me.name, target, mentioned, shortMemory };
@@ -273,8 +269,9 @@ export function createHowdyResponder(
     },
     introduceMyself(to: string): void {
       // Go naras learn a nara's id from its howdy, but never from its hey_there
-      // (presence-and-life.md §2).
-      if (isInIsolatedVillage(nara.mesh)) return;
+      // (presence-and-life.md §2). Without a mesh, a howdy is the only way to tell a neighbour.
+      const { mayHaveGoNaras, hasMesh } = nara.mesh.villageRules();
+      if (hasMesh && !mayHaveGoNaras) return;
       if (laterHeyTheres === 0 && onlineCount() <= volunteerCount) introduceTo(to);
       // If many naras are online or arriving, wait: this nara will probably soon reply to a
       // hey_there, and that howdy carries its id too.

@@ -17,6 +17,7 @@ import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { chau, heyThere, isReconnect } from "../../events/presence.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
+import { appearanceIn } from "../../identity/appearance.ts";
 import { isAbsent, livenessTtlMs } from "../../life/evidence.ts";
 import { actualTransportMode, looksLikeGoNara } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
@@ -206,8 +207,8 @@ export function handleMessages(
     // A newspaper's signature covers the whole Status, so it replaces whatever a howdy has claimed,
     // and is the only message that may set the nickname. An empty flair states nothing, because
     // a Go nara's first newspaper after a start has none.
-    const { id, aura, personality, flair, nickname } = status;
-    offerStatus(from, { id, aura, personality, nickname, ...(flair && { flair }) });
+    const { flair, nickname } = status;
+    offerStatus(from, { ...appearanceIn(status), nickname, ...(flair && { flair }) });
     updateStatus(from, status.meshIp, ({ status: { publicKey } }) => ({
       ...mergeStatus({ ...zeroStatus, observations: null, publicKey }, withCheckedTrend(status)),
       transportMode: actualTransportMode(status),

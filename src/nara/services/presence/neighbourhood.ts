@@ -8,6 +8,7 @@
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel, KnownAppearance } from "../../base/ports.ts";
+import { appearanceIn } from "../../identity/appearance.ts";
 import { isForgettable, maxLives } from "../../life/lives.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
@@ -170,8 +171,9 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
 /** Returns a record that shows an appearance. Views compare by identity, so it copies only on a change. */
 function withAppearance(neighbour: Neighbour, appearance: KnownAppearance | undefined): Neighbour {
   if (appearance === undefined) return neighbour;
-  const { aura, personality, flair, nickname } = appearance;
-  const shown = { id: appearance.id || neighbour.status.id, aura, personality, flair, nickname };
+  const { flair, nickname } = appearance;
+  const id = appearance.id || neighbour.status.id;
+  const shown = { ...appearanceIn(appearance), id, flair, nickname };
   const fields = Object.keys(shown) as (keyof typeof shown)[];
   return fields.every((field) => shown[field] === neighbour.status[field])
     ? neighbour

@@ -106,9 +106,11 @@ const noOwner = "owner_id required";
 // ── Behaviours ──────────────────────────────────────────────────────────────────────────────
 
 export const stashAck = meshRequest("stash:ack", stashPayloads["stash:ack"], {
+  isProtocol: true,
   perMinute: perMinute.ack,
 });
 export const stashStore = meshRequest("stash:store", stashPayloads["stash:store"], {
+  isProtocol: true,
   perMinute: perMinute.store,
   limits: stashLimits,
   response: stashAck,
@@ -118,11 +120,13 @@ export const stashStore = meshRequest("stash:store", stashPayloads["stash:store"
  * yet.
  */
 export const stashResponse = meshRequest("stash:response", stashPayloads["stash:response"], {
+  isProtocol: true,
   perMinute: perMinute.response,
   limits: stashLimits,
   isRetried: true,
 });
 export const stashRequest = meshRequest("stash:request", stashPayloads["stash:request"], {
+  isProtocol: true,
   perMinute: perMinute.request,
   response: stashResponse,
 });
@@ -137,6 +141,7 @@ export const refreshTopic = "nara/plaza/stash_refresh";
  */
 export const createStashRefresh = (hasNoteOf: (ownerName: string) => boolean) =>
   ephemeral("stash-refresh", stashPayloads["stash-refresh"], {
+    isProtocol: true,
     topic: refreshTopic,
     perMinute: perMinute.refresh,
     // Drop older messages, which can only be replays.

@@ -12,8 +12,10 @@
  */
 
 import { type Accessor, createEffect, createMemo, createSignal, on, onCleanup } from "solid-js";
+import { unwrap } from "solid-js/store";
 import * as v from "valibot";
 import { sleepingGuestSchema } from "../../../app/view/sleeping-guest.ts";
+import { appearanceIn } from "../../../nara/identity/appearance.ts";
 import { shortKeyOf } from "../../../shared/embed-paths.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { createPageStorage, parseJson } from "../../browser/page-storage.ts";
@@ -61,8 +63,8 @@ export function createGuestAdoption(
   createEffect(
     on(awaitedKey, (publicKey) => {
       if (publicKey === undefined) return;
-      const { name, id, aura, personality } = client.view.me;
-      const guest = { name, id, aura: { ...aura }, personality: { ...personality }, publicKey };
+      const { name } = client.view.me;
+      const guest = { name, publicKey, ...structuredClone(appearanceIn(unwrap(client.view.me))) };
       const subject = { name, key: shortKeyOf(publicKey) };
       onCleanup(subscribeToNara(subject, (atHome) => atHome && setKept(guest)));
     }),

@@ -5,7 +5,7 @@ import { createNaraClient, type NaraConnection } from "../../connection/nara-cli
 import { createClock, createPageFlags, type PageContext } from "../../context/page-context.ts";
 import type { ScenePage } from "../../features/scene/scene-player.ts";
 import { createCreatures } from "../../naras/creatures.ts";
-import { createNames, type KnownNara, kindOfNeighbour } from "../../naras/names.ts";
+import { createNames, type KnownNara } from "../../naras/names.ts";
 import { createRecentLines } from "../../naras/spoken-lines.ts";
 
 export interface GuestPage extends ScenePage, Pick<PageContext, "flags" | "appearanceOf"> {}
@@ -22,7 +22,7 @@ export function createGuestPage(host: NaraConnection, catalogue: VillageCatalogu
     ...client.view.neighbours.map((nara) => ({
       name: nara.name,
       publicKey: nara.publicKey,
-      kind: kindOfNeighbour(nara),
+      kind: nara.kind,
     })),
   ];
   const names = createNames(

@@ -1,8 +1,8 @@
 /** On the Home of a kept nara: the link back to its website, and the offer to befriend the host. */
 
 import { createSignal, onCleanup, Show } from "solid-js";
-import { browserBadge } from "../../../app/view/absent-neighbour.ts";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
+import { kindByFlair } from "../../../nara/identity/nara-kind.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -23,10 +23,10 @@ export const WayBack = (props: { readonly query: string }) => {
   // A website can name any host. The server gives only one whose owner has listed the website.
   const [host, setHost] = createSignal<EmbeddedNara | null>(null);
   if (name !== undefined) onCleanup(lookUpNara({ name, key, site: site.hostname }, setHost));
-  const mayAsk = ({ publicKey, flair }: EmbeddedNara): boolean => {
+  const mayAsk = ({ publicKey, ...nara }: EmbeddedNara): boolean => {
     const { me, friends } = client.view;
     return (
-      flair.includes(browserBadge) &&
+      kindByFlair(nara) === "person" &&
       publicKey !== me.publicKey &&
       !friends.hidesStrangers &&
       !friends.all.some(({ key }) => key === publicKey) &&

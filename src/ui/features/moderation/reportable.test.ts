@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { isReportable } from "./reportable.ts";
 
 const naras = [
-  { name: "first", publicKey: "A", isBootstrapPeer: true, character: "pim" },
-  { name: "eighth", publicKey: "B", isBootstrapPeer: true },
+  { name: "first", publicKey: "A", kind: "resident", character: "pim" },
+  { name: "eighth", publicKey: "B", kind: "resident" },
   { name: "distant", publicKey: "C", character: "oda" },
-  { name: "pim", publicKey: "M", isBootstrapPeer: false, nickname: "Pim", flair: "" },
+  { name: "pim", publicKey: "M", kind: "person", nickname: "Pim", flair: "" },
 ] as const;
 
 test.each([

@@ -1,12 +1,11 @@
 /** Decides who can be reported. Residents cannot, because the operator runs them. */
 import type { NeighbourView, PostcardSigner } from "../../../app/view/view.ts";
-import { isResident } from "../../naras/names.ts";
 
 /** The owner of a profile, the author of a letter, or the signer of a postcard. */
 export type AbuseReportSubject = Pick<PostcardSigner, "name" | "key"> &
   Partial<Pick<PostcardSigner, "role">>;
 
-interface PossibleResident extends Partial<Pick<NeighbourView, "character" | "isBootstrapPeer">> {
+interface PossibleResident extends Partial<Pick<NeighbourView, "character" | "kind">> {
   readonly name: string;
   readonly publicKey?: string | undefined;
 }
@@ -20,4 +19,9 @@ export const isReportable = (
   naras: readonly PossibleResident[],
 ): boolean =>
   role === "forwarder" ||
-  !naras.some((nara) => nara.name === name && nara.publicKey === key && isResident(nara));
+  !naras.some(
+    (nara) =>
+      nara.name === name &&
+      nara.publicKey === key &&
+      (nara.kind === "resident" || nara.character !== undefined),
+  );

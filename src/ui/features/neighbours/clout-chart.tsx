@@ -14,7 +14,7 @@ import { Prose } from "../../components/nara-name.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
-import { buildLadder } from "../../naras/clout-ladder.ts";
+import { listPeopleAt } from "../../naras/clout-ladder.ts";
 import { findTapped, layOutChart, leadersOf, medianOf, type Spot } from "./clout-chart-model.ts";
 import "./clout-chart.css";
 
@@ -82,11 +82,7 @@ const Chart = (props: ChartProps & { readonly moments: readonly CloutMoment[] })
     const fetched = [...(daily.value() ?? []), ...(atSelected.value() ?? [])];
     const isNow = atMs === props.moments[last()]?.atMs;
     const scores = isNow ? props.scores : fetched.find((past) => past.atMs === atMs)?.scores;
-    if (scores === undefined) return [];
-    const { view } = client;
-    const known = view.neighbours.filter(({ firstSeenAtMs }) => firstSeenAtMs <= atMs);
-    const present = new Set([...known, ...scores].map(({ name }) => name));
-    return buildLadder(view, names.kindOf, scores).people.filter(({ name }) => present.has(name));
+    return scores ? listPeopleAt(client.view, names.kindOf, { atMs, scores }) : [];
   };
   const medians = createMemo(
     () =>

@@ -24,6 +24,7 @@ import {
   type CloutLadder,
   type CloutPlace,
   findMoves,
+  listPeopleAt,
 } from "../../naras/clout-ladder.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { CloutSuggestion, useCloutChange } from "../home/clout-card.tsx";
@@ -33,7 +34,7 @@ import "./neighbours.css";
 /** The number of steps that each part of the ladder shows at first. */
 const initialCounts = { people: 10, passersBy: 3, programs: 10 };
 
-const hourMs = 3_600_000;
+const minuteMs = 60_000;
 
 const hasNonZeroScore = (steps: readonly CloutPlace[]): boolean =>
   steps.some(({ points }) => tenthsOf(points) !== 0);
@@ -53,12 +54,12 @@ export const Clout = () => {
   );
   const yesterday = createQuery(
     "listCloutAt",
-    () => [shown() ? [now() - (now() % hourMs) - dayMs] : []],
+    () => [shown() ? [now() - (now() % minuteMs) - dayMs] : []],
     { key: "name" },
   );
   const moves = createMemo(() => {
-    const before = buildLadder(client.view, names.kindOf, yesterday.value()?.[0]?.scores ?? []);
-    return findMoves(before.people, ladder.people);
+    const [then] = yesterday.value() ?? [];
+    return findMoves(then ? listPeopleAt(client.view, names.kindOf, then) : [], ladder.people);
   });
   const change = useCloutChange();
   const hasClout = () => Object.values(ladder).some(hasNonZeroScore);

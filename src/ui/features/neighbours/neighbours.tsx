@@ -88,7 +88,8 @@ export const Neighbours = () => {
     const role = rolesIn(view, names.kindOf);
     const groups = new Map<string, NeighbourView[]>();
     for (const nara of found()) {
-      const section = role(nara) === "program" ? names.kindOf(nara.name) : role(nara);
+      const kind = nara.kind === "go" ? "program" : nara.kind;
+      const section = role(nara) === "program" ? kind : role(nara);
       const group = groups.get(section) ?? [];
       groups.set(section, group);
       group.push(nara);

@@ -131,7 +131,8 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
         ? `${interest} · ${texts.livedHere(now() - firstSeenAtMs)}`
         : interest;
     }
-    if (standing === undefined) return texts.kinds[names.kindOf(name())];
+    const kind = names.kindOf(name());
+    if (standing === undefined) return texts.kinds[kind === "go" ? "program" : kind];
     return standing === "invited" ? friendship.isInvited : friendship.isFriend;
   };
   /**

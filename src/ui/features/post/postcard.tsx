@@ -304,7 +304,7 @@ export const PostcardForm = () => {
     if (atMs === undefined) return texts.everybodyReads;
     // Go naras credit every postcard.
     const hasOutsiders = view.neighbours.some(
-      ({ name, online }) => online === "ONLINE" && names.kindOf(name) === "program",
+      ({ name, online }) => online === "ONLINE" && ["go", "program"].includes(names.kindOf(name)),
     );
     return `${texts.everybodyReads} ${texts.earnsNothing(dates.time(atMs), hasOutsiders)}`;
   };

@@ -2,12 +2,18 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { common, dates } from "../../locales/en/common.ts";
 import { common as spanish } from "../../locales/es/common.ts";
-import { factsOf } from "../../nara/events/event-facts.ts";
-import { newSyncEvent } from "../../nara/events/sync-event.ts";
-import { dayOf, isWholeDay, toWholeDay } from "./days.ts";
-import { createGate } from "./gate.ts";
-import { isRegular } from "./regulars.ts";
-import type { Ties } from "./standing.ts";
+import { type EventFacts, factsOf } from "../../nara/events/event-facts.ts";
+import { encodeSyncEvent, newSyncEvent } from "../../nara/events/sync-event.ts";
+import { unknownAppearance } from "../../nara/identity/appearance.ts";
+import { admitEvent } from "../activity/shown-activity.ts";
+import { dayOf, isWholeDay, toWholeDay } from "../gate/days.ts";
+import { createGate } from "../gate/gate.ts";
+import { isRegular } from "../gate/regulars.ts";
+import type { Ties } from "../gate/standing.ts";
+import { shownTimeOf } from "../gate/visit-times.ts";
+import { absentNeighbour } from "../view/absent-neighbour.ts";
+import type { NeighbourView } from "../view/view.ts";
+import { admitNeighbour } from "./naras.ts";
 
 const ties: Record<string, Ties> = {
   me: { isOwn: true },
@@ -17,11 +23,11 @@ const ties: Record<string, Ties> = {
   stranger: {},
 };
 const arrivedAtMs = new Date(2027, 2, 30, 12).getTime();
-const gate = createGate({
+const judge = createGate({
   policy: () => "folded",
   tiesOf: ({ name = "" }) => ties[name] ?? {},
   visits: { isPerson: (name) => name !== "program", wasThereAt: (atMs) => atMs >= arrivedAtMs },
-});
+}).open();
 
 const names = fc.constantFrom(...Object.keys(ties));
 /** Whole seconds of the week around the user's arrival. */
@@ -32,20 +38,30 @@ const times = fc
 const check = (property: fc.IProperty<unknown[]> | fc.IRawProperty<unknown, false>) =>
   fc.assert(property as fc.IProperty<unknown>, { seed: 1, numRuns: 300 });
 
-/** Admits data, and checks that admitting it again changes nothing. */
-function admit<Value extends object>(data: Value): Value {
-  const admitted = gate.admit(data as object);
-  expect(gate.admit(admitted)).toBe(admitted);
-  return admitted as Value;
-}
+const absent = (name: string): NeighbourView => ({
+  ...absentNeighbour,
+  ...unknownAppearance,
+  name,
+  publicKey: name,
+  kind: "person",
+  nickname: "",
+  flair: "",
+});
 
 test("only an absent stranger's visits lose their time of day, and a regular stays one", () => {
-  const states = fc.constantFrom("ONLINE", "OFFLINE", "MISSING", undefined);
+  const states = fc.constantFrom(...(["ONLINE", "OFFLINE", "MISSING", undefined] as const));
   check(
     fc.property(names, states, times, fc.nat(3600), (name, online, firstSeenAtMs, stayS) => {
       const lastSeenAtMs = firstSeenAtMs + stayS * 1000;
-      const nara = { name, online, firstSeenAtMs, lastRestartAtMs: firstSeenAtMs, lastSeenAtMs };
-      const shown = admit({ neighbours: [nara] }).neighbours[0]!;
+      const nara = {
+        ...absent(name),
+        online,
+        firstSeenAtMs,
+        lastRestartAtMs: firstSeenAtMs,
+        lastSeenAtMs,
+      };
+      const shown = admitNeighbour(nara, judge)!;
+      expect(admitNeighbour(shown, judge)).toBe(shown);
       expect(isRegular(shown)).toBe(isRegular(nara));
       if (name !== "stranger" || online === "ONLINE") return void expect(shown).toBe(nara);
       for (const field of ["firstSeenAtMs", "lastRestartAtMs", "lastSeenAtMs"] as const)
@@ -65,39 +81,33 @@ test("an event dates a stranger's visit only if somebody chose it, or the user w
   const kinds = fc.constantFrom(...automatic, ...chosen);
   check(
     fc.property(kinds, names, names, times, (kind, actor, target, atMs) => {
-      const facts = { ...kind, actor, target };
-      const { event, term } = admit({
-        event: { ...facts, atMs, source: "{}" },
-        term: { facts, atMs },
-      });
+      const facts = { ...kind, actor, target } as EventFacts;
+      const source = encodeSyncEvent(newSyncEvent("social", 1n, { actor, target }));
+      const event = admitEvent(
+        { ...facts, id: "1", kind: "social", isMine: false, atMs, source },
+        judge,
+        {},
+      )!;
+      // A stamp answers a postcard, whose time is public.
+      const isUnprompted =
+        automatic.includes(kind) || (actor === "resident" && kind.type !== "stamp");
       const isHidden =
-        (automatic.includes(kind) || actor === "resident") &&
+        isUnprompted &&
         [actor, target].includes("stranger") &&
         actor !== "me" &&
         atMs < arrivedAtMs;
       const shownAtMs = isHidden ? toWholeDay(atMs) : atMs;
-      expect([event.atMs, term.atMs, event.source]).toEqual([
+      expect([event.atMs, shownTimeOf(facts, atMs, judge), event.source]).toEqual([
         shownAtMs,
         shownAtMs,
-        isHidden ? "" : "{}",
+        isHidden ? "" : source,
       ]);
     }),
   );
 });
 
-test("an embed dates a stranger's last action only while it is fresh", () => {
-  check(
-    fc.property(names, times, (name, atMs) => {
-      const { lastAction } = admit({ name, lastAction: { action: "chau", atMs } });
-      expect(lastAction.atMs).toBe(
-        name === "stranger" && atMs < arrivedAtMs ? toWholeDay(atMs) : atMs,
-      );
-    }),
-  );
-});
-
 test("a time that was never known stays unknown", () => {
-  expect(admit({ name: "stranger", lastSeenAtMs: 0 }).lastSeenAtMs).toBe(0);
+  expect(admitNeighbour(absent("stranger"), judge)?.lastSeenAtMs).toBe(0);
 });
 
 test("a whole day is worded as a day", () => {

@@ -1,0 +1,46 @@
+/** The rules for the names and texts of one nara, by its visibility (standing.ts). */
+
+import { cleanText } from "../../nara/codec/written-text.ts";
+import type { Appearance } from "../../nara/identity/appearance.ts";
+import { admit, type Rules, type TextRule, verbatim } from "./shown.ts";
+import type { Visibility } from "./standing.ts";
+
+/** The nara that has written a text, or to which a name belongs. */
+export interface Author extends ReturnType<typeof textRulesOf> {
+  /** Whether it may be named. An item of a list that is about any other nara is left out. */
+  readonly hasPlace: boolean;
+  /** Returns its name, or else a mask. */
+  readonly name: TextRule;
+}
+
+export const nothing = verbatim<string>("");
+
+export function textRulesOf(visibility: Visibility) {
+  const { place, showsNickname, text: treatment } = visibility;
+  const onlyIf = (isAllowed: boolean): TextRule => (isAllowed ? verbatim : () => nothing);
+  /** For text to which the protocol gives a form. A stranger cannot put free text in its place. */
+  const formed =
+    (toForm: (text: string) => string): TextRule =>
+    (text) =>
+      verbatim(treatment === "shown" ? cleanText(text) : toForm(text));
+  const matching = (form: RegExp): TextRule => formed((text) => (form.test(text) ? text : ""));
+  const colour: TextRule = (text) =>
+    place !== "no" && /^#[\da-f]{6}$/i.test(text) ? verbatim(text) : nothing;
+  const appearance: Rules<Appearance> = {
+    id: place === "no" ? () => nothing : matching(/^[1-9A-HJ-NP-Za-km-z]{42,44}$/),
+    aura: (aura) => admit(aura, { primary: colour, secondary: colour }),
+  };
+  return {
+    visibility,
+    nickname: onlyIf(showsNickname),
+    /** For free text that no screen can fold. */
+    text: onlyIf(treatment === "shown"),
+    /** For free text that is behind a tap, or that the user has read. */
+    opened: onlyIf(treatment !== "removed"),
+    matching,
+    emoji: formed((text) =>
+      text.replace(/(?!\p{VS}|\u200d|\p{Emoji_Modifier})\P{Extended_Pictographic}/gu, ""),
+    ),
+    appearance,
+  };
+}

@@ -1,0 +1,176 @@
+/** Says who has written each text in the descriptions of naras, and in the user's correspondence. */
+
+import { founderOf } from "../../nara/identity/appearance.ts";
+import { knownStamp, welcomesUnnamed } from "../activity/shown-activity.ts";
+import { type Author, nothing } from "../gate/author.ts";
+import { toWholeDay } from "../gate/days.ts";
+import type { Judge } from "../gate/gate.ts";
+import { isRegular } from "../gate/regulars.ts";
+import { admit, admitEach, type Rules, verbatim, withFields } from "../gate/shown.ts";
+import type { Companion } from "../services/dreams/compose-dream.ts";
+import type { AlbumItem } from "../services/user-data/album.ts";
+import type { DreamPicture } from "../user-data/dream-picture.ts";
+import type {
+  ConversationEntry,
+  FriendMessageView,
+  FriendsView,
+  FriendView,
+  InvitationView,
+  NaraAppearance,
+  NaraCard,
+  NeighbourView,
+} from "../view/view.ts";
+
+/** Admits a record that has no text but the name of the nara that it is about. */
+export const admitNamed = <Named extends { readonly name: string }>(
+  record: Named,
+  judge: Judge,
+  rulesOfRest: NoInfer<Omit<Rules<Named>, "name">>,
+) =>
+  judge.mayName(record.name)
+    ? admit(record, { name: judge.mention, ...rulesOfRest } as object as Rules<Named>)
+    : undefined;
+
+type Hat = Pick<NaraAppearance, "trend" | "trendEmoji">;
+
+/** A trend is named after its founder, and anybody may follow it, or make a founder up. */
+export function hatRules({ trend }: Hat, wearer: Author, judge: Judge): Rules<Hat> {
+  const founder = founderOf(trend);
+  return founder === "" || (judge.mayName(founder) && judge.exists(founder))
+    ? { trend: verbatim, trendEmoji: wearer.emoji }
+    : { trend: () => nothing, trendEmoji: () => nothing };
+}
+
+export function admitNeighbour(neighbour: NeighbourView, judge: Judge) {
+  const nara = { name: neighbour.name, key: neighbour.publicKey };
+  const author = judge.authorOf(nara);
+  if (!author.hasPlace) return undefined;
+  const isBlurred = neighbour.online !== "ONLINE" && judge.hidesVisitsOf(nara);
+  return admit(isBlurred ? withWholeDays(neighbour) : neighbour, {
+    ...author.appearance,
+    ...hatRules(neighbour, author, judge),
+    name: author.name,
+    nickname: author.nickname,
+    publicKey: verbatim,
+    flair: author.emoji,
+    // This nara has computed it.
+    barrio: verbatim,
+    version: author.matching(/^\d{1,4}(\.\d{1,4}){1,3}$/),
+    memoryMode: author.matching(/^(short|medium|hog|custom|auto)$/),
+  });
+}
+
+const withWholeDays = (nara: NeighbourView): NeighbourView =>
+  withFields(nara, {
+    firstSeenAtMs: toWholeDay(nara.firstSeenAtMs),
+    lastSeenAtMs: toWholeDay(nara.lastSeenAtMs),
+    lastRestartAtMs: toWholeDay(nara.lastRestartAtMs),
+    // Whole days cannot tell how long a nara has stayed.
+    isRegular: isRegular(nara),
+  });
+
+// ── Dreams and the album ──────────────────────────────────────────────────────────────────────
+
+export function admitCompanion(companion: Companion, judge: Judge) {
+  const { appearance, nickname } = judge.authorOf(companion);
+  return admitNamed(companion, judge, { ...appearance, nickname });
+}
+
+/** The dreamer is the user, perhaps under a former name, or a friend whose letter may be shown. */
+export const dreamRules = (judge: Judge): Rules<DreamPicture & { companions: Companion[] }> => ({
+  place: verbatim,
+  dreamer: verbatim,
+  companions: (companions) => admitEach(companions, (it) => admitCompanion(it, judge)),
+});
+
+export function admitAlbumItem(item: AlbumItem, judge: Judge) {
+  const { nara, authorKey, addressee } = item;
+  const quoted = authorKey ? judge.authorOf({ key: authorKey }).opened : verbatim;
+  const admitMark = (mark: AlbumItem["marks"][number]) => {
+    if (mark.nara === nara.name) return verbatim(mark);
+    const { name, appearance } = judge.authorOf({ name: mark.nara });
+    // Only a postcard's hops have signatures. This nara has chosen the other stamps.
+    const stamp = mark.signature ? knownStamp : verbatim;
+    return admit(mark, { nara: name, aura: appearance.aura, stamp, signature: verbatim });
+  };
+  return admit(item, {
+    id: verbatim,
+    // The user's nara, perhaps under a former name, or a resident.
+    nara: verbatim,
+    text: (text) => (welcomesUnnamed(addressee, judge) ? nothing : quoted(text)),
+    authorKey: verbatim,
+    addressee: judge.mention,
+    marks: (marks) => admitEach(marks, admitMark),
+  });
+}
+
+// ── Friends ───────────────────────────────────────────────────────────────────────────────────
+
+const cardRules = ({ appearance, name, nickname }: Author): Rules<NaraCard> => ({
+  ...appearance,
+  key: verbatim,
+  name,
+  nickname,
+});
+
+export const admitCard = (card: NaraCard, judge: Judge) =>
+  admit(card, cardRules(judge.correspondent(card)));
+
+/** The user has seen the inviter's name in the link. */
+export const invitationRules = (judge: Judge): Rules<InvitationView> => ({
+  code: verbatim,
+  from: (card) => admit(card, { ...cardRules(judge.correspondent(card)), name: verbatim }),
+});
+
+export const admitMessage = (message: FriendMessageView, judge: Judge) =>
+  admit(message, {
+    id: verbatim,
+    key: verbatim,
+    text: judge.correspondent(message).text,
+    dream: (dream) => admit(dream, dreamRules(judge)),
+  });
+
+export const admitMessages = (messages: readonly FriendMessageView[], judge: Judge) =>
+  admitEach(messages, (message) => admitListed(message, judge));
+
+const admitListed = (message: FriendMessageView, judge: Judge) =>
+  judge.correspondent(message).hasPlace ? admitMessage(message, judge) : undefined;
+
+/** A game has only ids. */
+export const admitEntries = (entries: readonly ConversationEntry[], judge: Judge) =>
+  admitEach(entries, (entry) =>
+    entry.type === "game" ? verbatim(entry) : admitListed(entry, judge),
+  );
+
+function admitFriend(friend: FriendView, judge: Judge) {
+  const author = judge.correspondent(friend);
+  if (!author.hasPlace) return undefined;
+  return admit(friend, {
+    ...cardRules(author),
+    hat: (hat) => admit(hat, hatRules(hat, author, judge)),
+    lastLetter: (letter) => admitMessage(letter, judge),
+    game: verbatim,
+    lastResult: verbatim,
+  });
+}
+
+export const admitFriends = (friends: FriendsView, judge: Judge) =>
+  admit(friends, {
+    all: (all) => admitEach(all, (friend) => admitFriend(friend, judge)),
+    invitations: verbatim,
+    requests: (all) =>
+      admitEach(all, (it) =>
+        judge.correspondent(it.from).hasPlace ? admit(it, invitationRules(judge)) : undefined,
+      ),
+    // The list of blocks is the only place of a blocked nara.
+    blocked: (all) =>
+      admitEach(all, (block) =>
+        verbatim(
+          judge.ignoringBlock(block).visibility.showsNickname
+            ? block
+            : withFields(block, { card: undefined }),
+        ),
+      ),
+    news: (news) => admitMessages(news, judge),
+    pats: verbatim,
+  });

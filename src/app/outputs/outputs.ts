@@ -1,0 +1,261 @@
+/**
+ * The gate's rules for each part of the view and each result of a command. One that can hold a string
+ * needs a rule here, or this file does not compile (gate/shown.ts).
+ */
+
+import type { CommandsOf, ResultsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
+import {
+  admitActivity,
+  admitCarriedCard,
+  admitEvent,
+  admitOwnCard,
+  mentionEach,
+} from "../activity/shown-activity.ts";
+import type { eventFilesService } from "../device/event-files.ts";
+import type { ownNameService } from "../device/own-name.ts";
+import type { pageCacheService } from "../device/page-cache.ts";
+import type { outboxService } from "../device/postcard-outbox.ts";
+import type { visitsService } from "../device/visits.ts";
+import { toWholeDay } from "../gate/days.ts";
+import type { Judge } from "../gate/gate.ts";
+import {
+  type Admitted,
+  admit,
+  admitEach,
+  type Rules,
+  verbatim,
+  withFields,
+} from "../gate/shown.ts";
+import type { ServiceCommands } from "../services/service-list.ts";
+import type { SleepingGuest } from "../view/sleeping-guest.ts";
+import type { NaraView, NaraViewDelta } from "../view/view-parts.ts";
+import {
+  admitBelief,
+  admitCheckpoint,
+  admitEvents,
+  admitExplainedEvent,
+  admitOpinion,
+  admitScores,
+  admitUptime,
+} from "./beliefs.ts";
+import {
+  admitAlbumItem,
+  admitCard,
+  admitEntries,
+  admitFriends,
+  admitMessage,
+  admitMessages,
+  admitNamed,
+  admitNeighbour,
+  dreamRules,
+  hatRules,
+  invitationRules,
+} from "./naras.ts";
+
+/** The services that exist only in a browser, because they use its files or its database. */
+export type DeviceService =
+  | typeof pageCacheService
+  | ReturnType<
+      typeof eventFilesService | typeof outboxService | typeof ownNameService | typeof visitsService
+    >;
+type View = NaraView & ViewsOf<DeviceService>;
+type Results = ResultsOf<ServiceCommands & CommandsOf<DeviceService>> & {
+  readonly listSleepingGuests: SleepingGuest[];
+};
+
+/** The rules for all parts of a view, or for the results of all commands. */
+export type OutputRules<Outputs> = Rules<Outputs, [judge: Judge]>;
+
+/** Turns the rule for an item into the rule for a list. */
+export const each =
+  <Item, Result>(rule: (item: Item, judge: Judge) => Result | undefined) =>
+  (items: readonly Item[], judge: Judge): Result[] =>
+    admitEach(items, (item) => rule(item, judge));
+
+export const viewRules: OutputRules<View> = {
+  me: (me, judge) => ({
+    ...verbatim(me),
+    ...admit(
+      { trend: me.trend, trendEmoji: me.trendEmoji },
+      hatRules(me, judge.authorOf({ key: me.publicKey }), judge),
+    ),
+  }),
+  neighbours: each(admitNeighbour),
+  knownResidents: each((resident, judge) => {
+    const { hasPlace, name, appearance } = judge.authorOf({
+      name: resident.name,
+      key: resident.publicKey,
+    });
+    return hasPlace ? admit(resident, { ...appearance, name, publicKey: verbatim }) : undefined;
+  }),
+  activities: each(admitActivity),
+  friends: admitFriends,
+  postcards: (postcards, judge) =>
+    admit(postcards, {
+      underWay: (cards) =>
+        admitEach(cards, (card) =>
+          admit(card, {
+            id: verbatim,
+            message: verbatim,
+            takenBy: judge.mention,
+            seenBy: (names) => mentionEach(names, judge),
+          }),
+        ),
+      home: (cards) => each(admitOwnCard)(cards, judge),
+      carriedCards: (cards) => each(admitCarriedCard)(cards, judge),
+    }),
+  checkpoints: (checkpoints, judge) =>
+    admit(checkpoints, {
+      ballot: (ballot) =>
+        admit(ballot, {
+          votes: (votes) => admitEach(votes, (vote) => admit(vote, { name: judge.mention })),
+          outcome: verbatim,
+        }),
+      castVotes: (votes) =>
+        admitEach(votes, (vote) =>
+          judge.mayName(vote.subject) ? admit(vote, { subject: judge.mention }) : undefined,
+        ),
+    }),
+  stash: (stash, judge) => admit(stash, { confidants: (names) => mentionEach(names, judge) }),
+  mesh(mesh, judge) {
+    const sources = (names: readonly string[]) => mentionEach(names, judge);
+    return admit(mesh, {
+      address: verbatim,
+      error: verbatim,
+      recoveryProgress: (recovery) => admit(recovery, { sources }),
+      lastRecovery: (recovery) => admit(recovery, { sources }),
+    });
+  },
+  dreams: (dreams, judge) =>
+    admit(dreams, {
+      today: (today) => admit(today, { dream: (dream) => admit(dream, dreamRules(judge)) }),
+    }),
+
+  // These have only the user's text, and that of this program and its server.
+  plaza: verbatim,
+  preferences: verbatim,
+  recoveryKeys: verbatim,
+  sites: verbatim,
+  presents: verbatim,
+  unreadableRecords: verbatim,
+  notifications: verbatim,
+  devices: verbatim,
+  outbox: verbatim,
+  ownName: verbatim,
+};
+
+const admitGrid: OutputRules<Results>["compareOpinions"] = (grid, judge) =>
+  admit(grid, {
+    subjects: (names) => mentionEach(names, judge),
+    rows: (rows) => admitEach(rows, (row) => admitNamed(row, judge, {})),
+  });
+
+export const resultRules: OutputRules<Results> = {
+  tease: (tease, { mention }) =>
+    admit(tease, { id: verbatim, actor: verbatim, target: mention, reason: verbatim }),
+  play: (game, { mention }) => admit(game, { name: mention }),
+
+  listClout: admitScores,
+  replayClout: admitScores,
+  listCloutAt: each((past, judge) =>
+    admit(past, { scores: (scores) => admitScores(scores, judge) }),
+  ),
+  listCloutMoments: each((moment, { mention }) =>
+    admit(moment, { deed: (deed) => admit(deed, { target: mention }) }),
+  ),
+  listOpinionsOfMe: each((opinion, judge) => admitNamed(opinion, judge, {})),
+  recallOpinionsOfMe: each((opinion, judge) => admitNamed(opinion, judge, {})),
+  compareOpinions: admitGrid,
+  replayOpinions: (grid, judge) => admitGrid(grid, judge),
+  explainOpinion: admitOpinion,
+  replayOpinion: admitOpinion,
+
+  recallEvents: (page, judge) =>
+    admit(page, {
+      entries: (all) => admitEach(all, (it) => admitEvent(it, judge, {})),
+      cursor: verbatim,
+    }),
+  explainEvent: (event, judge) => admitExplainedEvent(event, judge) ?? null,
+  explainBeliefs: each(admitBelief),
+  describeUptime: admitUptime,
+  describeLife: (life, judge) =>
+    admit(life, {
+      bestFriends: (partners) =>
+        admit(partners, {
+          from: (it) => admitNamed(it, judge, {}),
+          to: (it) => admitNamed(it, judge, {}),
+        }),
+      teases: (teases) => admitEvents(teases, judge),
+      scores: (scores) => admitScores(scores, judge),
+    }),
+  listCheckpoints: each(admitCheckpoint),
+  listDistances: each((distance, judge) => admitNamed(distance, judge, {})),
+  listSleepingGuests: each((guest, judge) => {
+    const { lastSeenAtMs } = guest;
+    const timed = withFields(guest, {
+      lastSeenAtMs: judge.hidesVisitsOf(guest) ? toWholeDay(lastSeenAtMs) : lastSeenAtMs,
+    });
+    return admitNamed(timed, judge, judge.authorOf(guest).appearance);
+  }),
+
+  writeLetter: admitMessage,
+  sendDream: admitMessage,
+  greetFriend: admitMessage,
+  playWithFriend: admitMessage,
+  historyWith: admitMessages,
+  conversationWith: (conversation, judge) =>
+    admit(conversation, { entries: (all) => admitEntries(all, judge) }),
+  inspectInvitation: (invitation, judge) => admit(invitation, invitationRules(judge)),
+  acceptInvitation: admitCard,
+  listDreams: each((dream, judge) => admit(dream, dreamRules(judge))),
+  listAlbumItems: each(admitAlbumItem),
+  // Evidence belongs to the list of blocks, which is the only place of a blocked nara.
+  listEvidence: verbatim,
+
+  // These have only the user's text, ids and secrets, or are exports.
+  readNote: verbatim,
+  wave: verbatim,
+  sendPostcard: verbatim,
+  answerPostcard: verbatim,
+  invite: verbatim,
+  addLinkKey: verbatim,
+  addPasskey: verbatim,
+  addCookieKey: verbatim,
+  readLastVisit: verbatim,
+  exportUserData: verbatim,
+};
+
+/** Admits one part of a view, or one result. A name without a rule has no text. */
+export function admitOutput<Outputs>(
+  rules: OutputRules<Outputs>,
+  name: string,
+  value: unknown,
+  judge: Judge,
+): unknown {
+  const rule = (rules as Partial<Record<string, (value: unknown, judge: Judge) => unknown>>)[name];
+  return value && rule ? rule(value, judge) : value;
+}
+
+/** Admits a view, or some of its parts. */
+export function admitView<Parts extends Partial<View>>(view: Parts, judge: Judge) {
+  const parts = Object.entries(view).map(([name, part]) => [
+    name,
+    admitOutput<View>(viewRules, name, part, judge),
+  ]);
+  return Object.fromEntries(parts) as Admitted<Parts>;
+}
+
+/** In a patch of a list (view/view-parts.ts), null removes an item. */
+export function admitDelta(
+  { neighbours, drops, ...parts }: NaraViewDelta,
+  judge: Judge,
+): NaraViewDelta {
+  const patch = [...(neighbours ?? [])].map(
+    ([name, it]) => [name, (it && admitNeighbour(it, judge)) ?? null] as const,
+  );
+  return {
+    ...admitView(parts, judge),
+    ...(drops && { drops }),
+    ...(neighbours && { neighbours: new Map(patch) }),
+  };
+}

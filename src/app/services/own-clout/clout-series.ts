@@ -1,0 +1,51 @@
+/**
+ * The one series of a nara's clout: a function of the ledger and a moment. Home's tile, the ladder's
+ * arrows, the chart and the rewind all read it.
+ *
+ * Invariants:
+ * 1. The figure at a moment comes from the events up to it, with the limits of that moment. Nothing
+ *    is stored, so no figure is compared with one that another ledger gave.
+ * 2. At the present it equals the projection's score, unless an event is dated in the future.
+ * 3. It is known only from the earliest remembered event, because nothing says how much has been
+ *    forgotten. A nara that was born that day has started from 0.
+ * 4. What the village forgets after a day weighs nothing, so forgetting changes no figure.
+ * 5. Figures leave here unrounded. A screen rounds each one once, by itself (base/rounding.ts).
+ */
+
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import type { SocialEvent } from "../../../nara/projections/clout-groups.ts";
+import { sumPoints } from "../../../nara/projections/clout-limits.ts";
+import type { ReaderDeps } from "../../../nara/runtime/service.ts";
+import { dayMs } from "../../gate/days.ts";
+
+export type SeriesDeps = ReaderDeps<"lives" | "projections">;
+
+/** Leaves events out of a figure, to show what they have added. */
+export type Counts = (event: SocialEvent) => boolean;
+
+/** How far back a chart goes, and so the earliest figure that a change may be measured from. */
+export const maxChartDays = 14;
+
+const toSeconds = (atMs: number): number => Math.floor(atMs / 1000);
+
+export function createSeries(name: string, { lives, projections }: SeriesDeps) {
+  const replay = projections.clout.replayOf(name);
+  const firstMs = replay.events.reduce((min, { tsNs }) => Math.min(min, msOf(tsNs)), Infinity);
+  const isFromBirth = firstMs - lives.summaryOf(name).startMs < dayMs;
+  const termsAt = (atMs: number, counts?: Counts, limitsAtMs = atMs) =>
+    replay.termsAt(toSeconds(atMs), counts, toSeconds(limitsAtMs));
+  return {
+    events: replay.events,
+    termsAt,
+    pointsAt: (...args: Parameters<typeof termsAt>): number => sumPoints(termsAt(...args)),
+    /** Infinite if no event is remembered. */
+    knownFromMs: (toSeconds(firstMs) - Number(isFromBirth)) * 1000,
+  };
+}
+
+/** Returns the clout of every nara that had any at a time. */
+export const listScoresAt = (atMs: number, nara: ReaderDeps<"projections">, counts?: Counts) =>
+  nara.projections.clout.names().flatMap((name) => {
+    const terms = nara.projections.clout.replayOf(name).termsAt(toSeconds(atMs), counts);
+    return terms.length > 0 ? { name, points: sumPoints(terms) } : [];
+  });

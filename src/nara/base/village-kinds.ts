@@ -1,0 +1,42 @@
+/**
+ * The kinds of villages, and what each allows (docs/explanation/server.md).
+ *
+ * | kind | what it is |
+ * |---|---|
+ * | `first` | a server's first village, or a broker without a server |
+ * | `numbered` | any further village of a server's users |
+ * | `website` | the village of the readers of a website that embeds it |
+ *
+ * Invariants:
+ * 1. A nara or a plaza is in exactly one village, which has exactly one kind.
+ * 2. Code that behaves differently by kind reads a rule below, so a new kind needs only a new entry.
+ */
+
+export type VillageKind = "first" | "numbered" | "website";
+
+export interface VillageRules {
+  /** Guests have no account on the server, and cannot change their names. */
+  readonly audience: "visitors" | "guests";
+  readonly mayHaveGoNaras: boolean;
+  /**
+   * Whether naras can call each other. Without a mesh, nobody can make up for a message that the
+   * plaza has lost, and no relay lists the residents, although there always are some.
+   */
+  readonly hasMesh: boolean;
+  /** Whether a device stores whom it has met there, and says what kind of device it is. */
+  readonly isRemembered: boolean;
+}
+
+export const villageKinds: Readonly<Record<VillageKind, VillageRules>> = {
+  first: { audience: "visitors", mayHaveGoNaras: true, hasMesh: true, isRemembered: true },
+  numbered: { audience: "visitors", mayHaveGoNaras: false, hasMesh: true, isRemembered: true },
+  website: { audience: "guests", mayHaveGoNaras: false, hasMesh: false, isRemembered: false },
+};
+
+export const kindOfNumber = (number: number) => (number > 1 ? "numbered" : "first");
+
+/** Returns the rules of the village to which a mesh transport belongs. */
+export const villageRulesOf = (transport: {
+  readonly village?: () => number;
+  readonly villageKind?: VillageKind;
+}): VillageRules => villageKinds[transport.villageKind ?? kindOfNumber(transport.village?.() ?? 1)];
