@@ -26,8 +26,8 @@ const networkTests = [
 const slowNetworkTests = `{tests/attacks,tests/networks,tests/sim,src/lab}/${slowTests}`;
 /** Network tests that measure the heap, and therefore need a process of their own. */
 const heapTests = "tests/**/{full-stores,hostile-plaza,mesh-memory}.slow.test.ts";
-/** Tests of the repository itself, which run other tools for several seconds. */
-const repositoryTests = "tests/{import-rules,ci-coverage,backups,api-page}.test.ts";
+/** Tests of the repository itself, which run other tools, or count what the process logs. */
+const repositoryTests = "tests/{import-rules,ci-coverage,backups,api-page,bench-checks}.test.ts";
 const serverTests = "tests/server/**/*.test.ts";
 const smokeTest = "tests/server/smoke.test.ts";
 

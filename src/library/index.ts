@@ -92,8 +92,15 @@ export {
 } from "../nara/codec/go-types.ts";
 export type { EventFacts, EventType, Participants } from "../nara/events/event-facts.ts";
 export type { EventKindName } from "../nara/events/sync-event.ts";
-export type { Aura, Barrio, OnlineState, Personality } from "../nara/identity/appearance.ts";
+export type {
+  Appearance,
+  Aura,
+  Barrio,
+  OnlineState,
+  Personality,
+} from "../nara/identity/appearance.ts";
 export type { Coordinate } from "../nara/identity/barrio.ts";
+export type { NaraKind } from "../nara/identity/nara-kind.ts";
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";
 export type { Sealed, UnsealError } from "../nara/identity/seal.ts";
 export type { RemovalReason } from "../nara/ledger/ledger.ts";
