@@ -358,7 +358,7 @@ function followNeighbours(
   emitter: NaraEmitter,
   presence: ApiOf<typeof presenceService>,
 ): void {
-  const { keyring, trust } = nara;
+  const { directory, keyring } = nara;
   const announced = new Set<string>();
   presence.onNeighbourForgotten((name) => announced.delete(name));
   presence.onNeighbourChange(({ after: neighbour }) => {
@@ -368,7 +368,11 @@ function followNeighbours(
     // Messages can be addressed to a neighbour only once its id and its extensions are known.
     else if (key && status.id && isSupportKnown(nara, neighbour) && !announced.has(name)) {
       announced.add(name);
-      void emitter.emit("neighbour", { name, key, isResident: trust.tierOf(name) === "bootstrap" });
+      void emitter.emit("neighbour", {
+        name,
+        key,
+        isResident: directory.kindOf(name) === "resident",
+      });
     }
   });
 }

@@ -21,8 +21,8 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const postcards = runtime.apiOf(postcardsService);
   const stash = runtime.apiOf(stashService);
   const presence = runtime.apiOf(presenceService);
-  // The user keeps its postcards, but their hops show when each carrier was online. A resident writes
-  // only for an audience, whom it may name.
+  // Hops show when carriers were online, so a postcard is hidden once such a time must be forgotten.
+  // A resident's postcard may name a visitor, so it always expires.
   const isForgotten = (card: Postcard): boolean =>
     hopsOf(card).some(({ nara, timestamp }) =>
       runtime.trust.tierOf(card.originator) === "bootstrap"

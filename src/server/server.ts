@@ -51,7 +51,7 @@ import { upgradeFormat } from "./store/upgrade-format.ts";
 import { createTunnelHooks } from "./tunnel-hooks.ts";
 import { createVillageAssignments } from "./villages/assignments.ts";
 import { openBridge } from "./villages/bridge.ts";
-import { labelOf, numbered } from "./villages/village-id.ts";
+import { labelOf, villageNumbered } from "./villages/village-id.ts";
 import { createTcpServer } from "./villages/village-plaza.ts";
 import { createVillages } from "./villages/villages.ts";
 import { findDomains, withoutWww } from "./web/domains.ts";
@@ -188,7 +188,7 @@ async function startComponents(
   atStop(recentGuests.stop);
   const otherRelays = createClusterRelays(shared);
   const onArrival = (nara: NaraInVillage) =>
-    villages.plazaOf(numbered(nara.village))?.lastWills.cancel(nara);
+    villages.plazaOf(villageNumbered(nara.village))?.lastWills.cancel(nara);
   const relay = createRelay(
     { ...shared, plaza: villages.first, uplink, otherRelays, onArrival },
     options,

@@ -16,7 +16,6 @@ import type {
   PostcardHop,
 } from "../../nara/services/postcards/postcards-view.ts";
 import { type Author, nothing } from "../gate/author.ts";
-import { toWholeDay } from "../gate/days.ts";
 import type { Judge } from "../gate/gate.ts";
 import {
   type Admitted,
@@ -174,7 +173,7 @@ function namesOnlyShown(json: string, judge: Judge): boolean {
   return event.ok && haveAPlace(namesIn(event.value).filter(isValidPeerName), judge);
 }
 
-/** Escapes keep JSON equal, and keep invisible characters from taking effect. */
+/** Escapes invisible characters, such as direction overrides. The JSON parses to the same value. */
 const withEscapes = (json: string): string =>
   json.replace(/\p{Cf}/gu, (character) =>
     character.replace(/./g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`),
@@ -196,12 +195,8 @@ export function admitActivity(activity: Activity, judge: Judge): Admitted<Activi
   if (!haveAPlace(about, judge)) return undefined;
   const base = { id: verbatim, mail: verbatim, actor: mention, target: mention, observer: mention };
   switch (activity.type) {
-    case "postcard": {
-      const revealsCarrier =
-        !judge.wasThereAt(atMs) && activity.carriers.some((name) => judge.hidesVisitsOf({ name }));
-      const timed = revealsCarrier ? withFields(activity, { atMs: toWholeDay(atMs) }) : activity;
-      return admit(timed, { ...base, carriers: (names) => mentionEach(names, judge) });
-    }
+    case "postcard":
+      return admit(activity, { ...base, carriers: (names) => mentionEach(names, judge) });
     case "postcard-home":
       return admit(activity, { ...base, card: (card) => admitOwnCard(card, judge) });
     case "postcard-carried": {

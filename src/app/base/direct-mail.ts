@@ -16,6 +16,7 @@ const directOptions = {
  * mailbox. The Go reference implementation has no such message.
  */
 export const directMail = meshRequest("friends:mail", struct({ sealed: text }), {
+  acceptsBlocked: true,
   ...directOptions,
   response: meshRequest("friends:taken", struct({}), directOptions),
 });

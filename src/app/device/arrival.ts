@@ -15,9 +15,7 @@ export const arrivalService = builtInService({
   setup(nara) {
     let hasArrived = false;
     nara.plaza.onOpen(() => {
-      const { mesh } = nara;
-      const hasResidents = !mesh.villageRules().hasMesh || mesh.bootstrapPeers().length > 0;
-      if (!hasArrived && hasResidents) nara.heyThereNeeded.notify();
+      if (!hasArrived && nara.mesh.hasResidents()) nara.heyThereNeeded.notify();
       hasArrived = true;
     });
     return {};

@@ -18,7 +18,7 @@ export const nothing = verbatim<string>("");
 export function textRulesOf(visibility: Visibility) {
   const { place, showsNickname, text: treatment } = visibility;
   const onlyIf = (isAllowed: boolean): TextRule => (isAllowed ? verbatim : () => nothing);
-  /** For text to which the protocol gives a form. A stranger cannot put free text in its place. */
+  /** For a fixed format, such as an id. Unless free text may be shown, what does not fit is removed. */
   const formed =
     (toForm: (text: string) => string): TextRule =>
     (text) =>
@@ -33,9 +33,9 @@ export function textRulesOf(visibility: Visibility) {
   return {
     visibility,
     nickname: onlyIf(showsNickname),
-    /** For free text that no screen can fold. */
+    /** Returns free text only if it may be shown unfolded. */
     text: onlyIf(treatment === "shown"),
-    /** For free text that is behind a tap, or that the user has read. */
+    /** Returns free text unless it must be removed. Use it for text that is behind a tap, or was read. */
     opened: onlyIf(treatment !== "removed"),
     matching,
     emoji: formed((text) =>

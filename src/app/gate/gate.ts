@@ -20,6 +20,7 @@ import { type Author, textRulesOf } from "./author.ts";
 import { type TextRule, verbatim } from "./shown.ts";
 import {
   deletedFriend,
+  isFamiliar,
   maskedName,
   type NaraReference,
   type Standing,
@@ -31,7 +32,7 @@ import {
 } from "./standing.ts";
 
 export interface Gate {
-  /** Returns a judge for one synchronous pass. It notices no later change. */
+  /** Returns a judge that caches its answers. Use it for one synchronous pass only. */
   open(): Judge;
 }
 
@@ -51,10 +52,11 @@ export interface Judge {
   standingOf(nara: NaraReference): Standing;
   /** Returns whether the user may know only the days of a nara's visits (visit-times.ts). */
   hidesVisitsOf(nara: NaraReference): boolean;
+  /** Returns whether the user's nara was online at a time. */
   wasThereAt(atMs: number): boolean;
 }
 
-export interface GateDeps {
+interface GateDeps {
   policy(): StrangerPolicy;
   tiesOf(nara: NaraReference): Ties;
   /** Without it, all times stay exact. A program reads the signed events, which have them anyway. */
@@ -110,7 +112,7 @@ function createJudge({ policy, tiesOf, visits }: GateDeps): Judge {
     standingOf: (nara) => standingOf(tiesOf(nara)),
     hidesVisitsOf: (nara) =>
       visits !== undefined &&
-      !["own", "friend", "resident"].includes(standingOf(tiesOf(nara))) &&
+      !isFamiliar(standingOf(tiesOf(nara))) &&
       visits.isPerson(nara.name ?? ""),
     wasThereAt: visits?.wasThereAt ?? (() => true),
   };

@@ -30,7 +30,7 @@ export type Admitted<Value> = Value extends string
 
 export type TextRule = (text: string) => Shown;
 
-/** These two look into all members of a union. */
+/** Distributive versions of `keyof` and of indexed access. */
 type FieldOf<Value> = Value extends unknown ? keyof Value : never;
 type At<Value, Field> = Value extends unknown ? Value[Field & keyof Value] : never;
 

@@ -59,6 +59,10 @@ export function standingOf(ties: Ties): Standing {
   return ties.isResident ? "resident" : "stranger";
 }
 
+/** Returns whether the user may know when such a nara is there, whatever its kind. */
+export const isFamiliar = (standing: Standing): boolean =>
+  standing === "own" || standing === "friend" || standing === "resident";
+
 export interface Visibility {
   /** `if-generated`: only a name from the fixed word lists is safe to show. */
   readonly place: "yes" | "if-generated" | "no";

@@ -65,13 +65,13 @@ const withWholeDays = (nara: NeighbourView): NeighbourView =>
     firstSeenAtMs: toWholeDay(nara.firstSeenAtMs),
     lastSeenAtMs: toWholeDay(nara.lastSeenAtMs),
     lastRestartAtMs: toWholeDay(nara.lastRestartAtMs),
-    // Whole days cannot tell how long a nara has stayed.
+    // Computed from the exact times, because the rounded ones lose the length of the stay.
     isRegular: isRegular(nara),
   });
 
 // ── Dreams and the album ──────────────────────────────────────────────────────────────────────
 
-export function admitCompanion(companion: Companion, judge: Judge) {
+function admitCompanion(companion: Companion, judge: Judge) {
   const { appearance, nickname } = judge.authorOf(companion);
   return admitNamed(companion, judge, { ...appearance, nickname });
 }
@@ -82,6 +82,13 @@ export const dreamRules = (judge: Judge): Rules<DreamPicture & { companions: Com
   dreamer: verbatim,
   companions: (companions) => admitEach(companions, (it) => admitCompanion(it, judge)),
 });
+
+/** Items are permanent, and those of earlier releases do not say whom a resident's postcard welcomes. */
+function findAddressee({ text, authorKey }: AlbumItem, judge: Judge): string | undefined {
+  if (!authorKey || judge.standingOf({ key: authorKey }) !== "resident") return undefined;
+  const isNara = (name: string) => judge.exists(name) || judge.standingOf({ name }) !== "stranger";
+  return text.split(/[!,.]?\s/).find((word) => isNara(word) && !judge.mayName(word));
+}
 
 export function admitAlbumItem(item: AlbumItem, judge: Judge) {
   const { nara, authorKey, addressee } = item;
@@ -97,7 +104,8 @@ export function admitAlbumItem(item: AlbumItem, judge: Judge) {
     id: verbatim,
     // The user's nara, perhaps under a former name, or a resident.
     nara: verbatim,
-    text: (text) => (welcomesUnnamed(addressee, judge) ? nothing : quoted(text)),
+    text: (text) =>
+      welcomesUnnamed(addressee ?? findAddressee(item, judge), judge) ? nothing : quoted(text),
     authorKey: verbatim,
     addressee: judge.mention,
     marks: (marks) => admitEach(marks, admitMark),
@@ -162,7 +170,7 @@ export const admitFriends = (friends: FriendsView, judge: Judge) =>
       admitEach(all, (it) =>
         judge.correspondent(it.from).hasPlace ? admit(it, invitationRules(judge)) : undefined,
       ),
-    // The list of blocks is the only place of a blocked nara.
+    // The list of blocks is the only screen that may show a blocked nara.
     blocked: (all) =>
       admitEach(all, (block) =>
         verbatim(

@@ -155,7 +155,11 @@ test("a resident's postcard is left out only if it welcomes a nara without a pla
       const item = { id: "1", kind: "stamp" as const, nara: { name: "me", ...unknownAppearance } };
       return { ...item, atMs: 1, sentAtMs: 0, marks: [], text, authorKey: from.key, addressee };
     });
+    const stored = quotes.map(({ addressee: _, ...item }) => item);
     const judge = judgeOf("hidden");
+    const textsOf = (items: typeof stored) =>
+      resultRules.listAlbumItems(items, judge).map(({ text }) => text);
+    expect(textsOf(stored), "in an album of an earlier release").toEqual(textsOf(quotes));
     return [
       cards.filter((card) => admitCarriedCard(card, judge)).length,
       resultRules.listAlbumItems(quotes, judge).filter(({ text }) => text).length,

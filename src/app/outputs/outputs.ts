@@ -73,13 +73,12 @@ export const each =
     admitEach(items, (item) => rule(item, judge));
 
 export const viewRules: OutputRules<View> = {
-  me: (me, judge) => ({
-    ...verbatim(me),
-    ...admit(
-      { trend: me.trend, trendEmoji: me.trendEmoji },
-      hatRules(me, judge.authorOf({ key: me.publicKey }), judge),
-    ),
-  }),
+  me(me, judge) {
+    const own = judge.authorOf({ key: me.publicKey });
+    const texts = { name: verbatim, publicKey: verbatim, gemstone: verbatim, flair: verbatim };
+    const look = { id: verbatim, aura: verbatim, barrio: verbatim };
+    return admit(me, { ...texts, ...look, ...hatRules(me, own, judge) });
+  },
   neighbours: each(admitNeighbour),
   knownResidents: each((resident, judge) => {
     const { hasPlace, name, appearance } = judge.authorOf({
@@ -209,7 +208,7 @@ export const resultRules: OutputRules<Results> = {
   acceptInvitation: admitCard,
   listDreams: each((dream, judge) => admit(dream, dreamRules(judge))),
   listAlbumItems: each(admitAlbumItem),
-  // Evidence belongs to the list of blocks, which is the only place of a blocked nara.
+  // Evidence belongs to the list of blocks, the only screen that may show a blocked nara.
   listEvidence: verbatim,
 
   // These have only the user's text, ids and secrets, or are exports.

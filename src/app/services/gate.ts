@@ -44,6 +44,7 @@ export const gateService: Service<GateApi> = builtInService({
       records: cache.records,
       removalOf: cache.removalOf,
       pinnedKeyOf: keyring.keyOf,
+      kindOf: directory.kindOf,
       residents: mesh.bootstrapPeers(),
     };
     const tiesOf = (nara: NaraReference) => findTies(source, nara);
@@ -54,13 +55,12 @@ export const gateService: Service<GateApi> = builtInService({
       return removal && err({ code, name });
     };
 
-    /** Residents describe the absent naras. Without them, an undescribed nara may be a Go nara. */
+    /** A nara of unknown kind counts as a person, unless there are no residents and it may be a Go nara. */
     const isPerson = (name: string): boolean => {
       const [record, known] = [cache.records.get(name), directory.kindOf(name)];
       const kind = known === "unknown" && record ? kindOfRecord(record) : known;
       if (kind !== "unknown") return kind === "person";
-      const hasResidents = !mesh.villageRules().hasMesh || source.residents?.length !== 0;
-      return hasResidents || !lives.mayBeGoNara(name);
+      return mesh.hasResidents() || !lives.mayBeGoNara(name);
     };
     const wasThereAt = (atMs: number): boolean =>
       intervalAt(lives.inputOf(me.name).context.offlineIntervals, atMs) === undefined;

@@ -21,7 +21,7 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { appearanceIn } from "../../nara/identity/appearance.ts";
-import { browserBadge } from "../../nara/identity/nara-kind.ts";
+import { browserBadge, kindByFlair } from "../../nara/identity/nara-kind.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { builtInService, type Service, type ServiceContext } from "../../nara/runtime/service.ts";
 import { historyService } from "../../nara/services/history/history.ts";
@@ -235,7 +235,7 @@ function recordOf(
     name,
     publicKey,
     ...appearanceIn(status),
-    flair: status.flair.includes(browserBadge) ? browserBadge : "",
+    flair: kindByFlair(status) === "person" ? browserBadge : "",
     nickname,
     character: residents.length > 0 ? character : before?.character,
     firstSeenAtMs: before?.firstSeenAtMs || life.startTimeS * 1000,

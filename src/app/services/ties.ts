@@ -1,5 +1,6 @@
 /** Derives a nara's ties (gate/standing.ts) from what is known, for the gate and the service worker. */
 
+import type { NaraKind } from "../../nara/identity/nara-kind.ts";
 import type { NaraReference, Ties } from "../gate/standing.ts";
 import type { CachedNara, RemovalReason } from "./cached-naras.ts";
 
@@ -22,6 +23,7 @@ export interface TiesSource {
   removalOf(nara: NaraReference): RemovalReason | undefined;
   /** Only a running nara has pins and residents. */
   pinnedKeyOf?(name: string): string | undefined;
+  kindOf?(name: string): NaraKind;
   readonly residents?: readonly { readonly name: string; readonly publicKey: string }[];
 }
 
@@ -45,7 +47,8 @@ export function findTies(source: TiesSource, { name = "", key: statedKey }: Nara
     // Until the server has listed the residents, those of the last visit count.
     isResident:
       residents.length > 0
-        ? residents.some(({ publicKey }) => publicKey === key)
+        ? residents.some(({ publicKey }) => publicKey === key) ||
+          (source.pinnedKeyOf?.(name) === key && source.kindOf?.(name) === "resident")
         : cached?.character !== undefined && cached.publicKey === key,
   };
 }

@@ -1,3 +1,13 @@
+/**
+ * Provides the view `neighbours`: the known naras of the village. The directory has already given
+ * each neighbour its appearance. The nara cache adds sleepers:
+ *
+ * | who knows the naras that are away | the list also has |
+ * |---|---|
+ * | `residents` | nobody |
+ * | `device` | the people that this device has seen within a week |
+ * | `offline` | these, and the residents, which are presumably still online |
+ */
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { appearanceIn } from "../../nara/identity/appearance.ts";
 import { isHeardSinceConnecting, type Neighbour } from "../../nara/neighbours/neighbour.ts";
@@ -40,8 +50,6 @@ export const neighbourListService = builtInService({
 
 interface Village {
   start(): void;
-  /** The cached naras that count here. In a website village, none does. */
-  readonly records: ReadonlyMap<string, CachedNara>;
   /** Returns the names that may have an entry, some of them twice. */
   names(): readonly string[];
   entryOf(name: string): NeighbourView | undefined;
@@ -110,7 +118,6 @@ export function followVillage(
 
   return {
     start: updateSource,
-    records,
     names: () => [...presence.neighbours().map(({ name }) => name), ...records.keys()],
     entryOf,
   };

@@ -21,7 +21,7 @@ const service = builtInService({
     const send = (name: string): void =>
       nara.patchView(() => ({ neighbours: new Map([[name, entryOf(name) ?? null]]) }));
     const village = followVillage(nara, needs, send);
-    const { records } = village;
+    const records = needs.cache.recordsOfVillage;
 
     const isMet = (entry: NeighbourView): boolean =>
       entry.online === "ONLINE" ||

@@ -132,7 +132,7 @@ export const clout = {
   },
   /** Whose opinion the action will change. */
   actionNotes: {
-    postcard: "Each stop on its way earns clout.",
+    postcard: "A postcard that goes round earns clout.",
     tease: "A joke that lands earns clout.",
     invite: "Clout needs someone who enjoys a tease.",
     others: (trait: BlindSpot["trait"]) =>
@@ -215,7 +215,7 @@ export const clout = {
   tasteAndUnseen: "Taste and different memories",
   /** How the giver weighs each topic. */
   notes: {
-    postcard: () => "each stop earns a little, for one postcard every four hours",
+    postcard: () => "going round earns clout, for one postcard every four hours",
     "lost-postcard": () => "the sender gets the blame",
     tease: (giver: ShownName) =>
       phrase`${giver} rewards the jokes that it likes, and marks down the rest`,

@@ -113,7 +113,7 @@ export const clout: typeof english.clout = {
     invite: () => "Invita a alguien",
   },
   actionNotes: {
-    postcard: "Cada parada del viaje da fama.",
+    postcard: "Una postal que da la vuelta da fama.",
     tease: "Una broma con gracia da fama.",
     invite: "Hace falta alguien que aprecie tus bromas.",
     others: (trait) =>
@@ -171,7 +171,7 @@ export const clout: typeof english.clout = {
   rounding: "Redondeo",
   tasteAndUnseen: "Gustos y recuerdos distintos",
   notes: {
-    postcard: () => "cada parada suma un poco, con una postal cada cuatro horas",
+    postcard: () => "dar la vuelta da fama, con una postal cada cuatro horas",
     "lost-postcard": () => "la culpa recae en quien la envió",
     tease: (giver) => phrase`${giver} premia las bromas que le hacen gracia y penaliza las demás`,
     "guessed-tease": (giver) => phrase`suponiendo que ${giver} se riera como de costumbre`,

@@ -9,7 +9,7 @@
  *
  * Invariants:
  * 1. A nara or a plaza is in exactly one village, which has exactly one kind.
- * 2. Code that behaves differently by kind reads a rule below, so a new kind needs only a new entry.
+ * 2. Naras and plazas read a rule below, and never test the kind itself.
  */
 
 export type VillageKind = "first" | "numbered" | "website";
@@ -20,7 +20,7 @@ export interface VillageRules {
   readonly mayHaveGoNaras: boolean;
   /**
    * Whether naras can call each other. Without a mesh, nobody can make up for a message that the
-   * plaza has lost, and no relay lists the residents, although there always are some.
+   * plaza has lost.
    */
   readonly hasMesh: boolean;
   /** Whether a device stores whom it has met there, and says what kind of device it is. */

@@ -20,7 +20,8 @@
 import type { Appearance } from "./appearance.ts";
 
 /**
- * Who runs a nara: its server, the Go program, a person in a browser, or another program.
+ * Who runs a nara: its server, the Go program, a person in a browser, or another program. It is
+ * `unknown` until the nara has described itself.
  *
  * @category View
  */

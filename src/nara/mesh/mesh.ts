@@ -37,6 +37,8 @@ export interface Mesh {
   /** Returns the number of this nara's village on its server; 1 if there is no relay. */
   village(): number;
   villageRules(): VillageRules;
+  /** A village without a mesh always has residents, although no relay lists them. */
+  hasResidents(): boolean;
   /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
   address(): string | undefined;
   /** Returns the address for the hey_there and the Status. A private mesh announces none. */
@@ -86,6 +88,7 @@ export function createMesh(deps: MeshDeps): Mesh {
     isLost: transport.isLost,
     village: transport.village ?? (() => 1),
     villageRules: () => villageRulesOf(transport),
+    hasResidents: () => !villageRulesOf(transport).hasMesh || !!transport.bootstrapPeers?.().length,
     address: transport.address,
     announcedAddress: () =>
       isPrivateAddress(transport.address()) ? undefined : transport.address(),

@@ -3,7 +3,7 @@
  * mesh. The presence service maintains the records.
  */
 
-import { browserBadge } from "../identity/nara-kind.ts";
+import { kindByFlair } from "../identity/nara-kind.ts";
 import type { Life } from "../life/lives.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { RoundTrip } from "./life-record.ts";
@@ -49,9 +49,7 @@ export const hasSentStatus = ({ status }: Neighbour): boolean => status.version 
  * too (docs/reference/differences.md, Social life).
  */
 export const isExpectedToStayOnline = (neighbour: Neighbour | undefined): boolean =>
-  neighbour !== undefined &&
-  hasSentStatus(neighbour) &&
-  !neighbour.status.flair.includes(browserBadge);
+  neighbour !== undefined && hasSentStatus(neighbour) && kindByFlair(neighbour.status) !== "person";
 
 /** Read access to the neighbours that the presence service knows. */
 export interface Neighbours {

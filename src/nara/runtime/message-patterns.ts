@@ -74,8 +74,13 @@ export interface VersionOptions {
  * @category Service messages
  */
 export interface MessageOptions extends VersionOptions {
-  /** Set for the protocol's own messages, which a nara handles even from a blocked nara. @internal */
-  readonly isProtocol?: true;
+  /**
+   * Lets a blocked nara's message reach the handler. The stash serves everybody, and silence in answer
+   * to a game or a letter would reveal the block.
+   *
+   * @internal
+   */
+  readonly acceptsBlocked?: true;
   /** The rate limit: the number of messages accepted per author and minute. */
   readonly perMinute: number;
   /** Older messages are dropped, which limits replay attacks. Default: no limit. */
@@ -124,7 +129,7 @@ export interface EphemeralOptions extends MessageOptions {
 }
 
 const checks = ({
-  isProtocol,
+  acceptsBlocked,
   perMinute,
   maxAgeMs = Number.POSITIVE_INFINITY,
 }: MessageOptions): readonly ReceiveStage[] => [
@@ -137,7 +142,7 @@ const checks = ({
   once,
   rateLimited(perMinute),
   notOlderThan(maxAgeMs),
-  ...(isProtocol ? [] : [notBlocked]),
+  ...(acceptsBlocked ? [] : [notBlocked]),
 ];
 
 /**

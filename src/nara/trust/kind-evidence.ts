@@ -16,7 +16,7 @@ export function createKindEvidence(
   trust: { isBelievedInFull(name: string): boolean },
 ): KindEvidence {
   const listed = () => mesh.bootstrapPeers?.() ?? [];
-  /** The relay's last word, which outlasts the connection. */
+  /** Cached, because the relay's status is unavailable while disconnected. */
   let isOnExternalBroker = false;
   const hasOwnPlaza = (): boolean => {
     const status = mesh.relayStatus?.();

@@ -37,7 +37,7 @@ export interface WebApiDeps extends Pick<Ports, "onRequestError"> {
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "yieldToEventLoop">;
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "keyOfId" | "nameOfId">;
-  /** This and the next two have only the readers that leave out removed naras (nara-web-api.ts). */
+  /** Whatever this and the next two return by name leaves out removed naras (nara-web-api.ts). */
   readonly ledger: Pick<
     Ledger,
     "get" | "about" | "ofKind" | "targeting" | "newest" | "onAdd" | "events"

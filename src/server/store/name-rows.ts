@@ -34,7 +34,7 @@ import { tables } from "./tables.ts";
 /** A pure function, which is called again after a conflict. */
 export type RowChange = (row: NameRow, nowMs: number) => NameRow;
 
-/** Returns the row itself, or a copy in which further terms have ended. */
+/** Ends the reservations of a row that are no longer needed. Returns the same row if there are none. */
 type RowReview = (name: string, row: NameRow) => NameRow;
 
 export interface NameRows {

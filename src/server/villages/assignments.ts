@@ -11,7 +11,7 @@ import { limits } from "../base/limits.ts";
 import { house } from "../store/name-row.ts";
 import type { NameRows } from "../store/name-rows.ts";
 import type { WriteResult } from "../store/store.ts";
-import { numbered } from "./village-id.ts";
+import { villageNumbered } from "./village-id.ts";
 import type { Seat, Villages } from "./villages.ts";
 
 /**
@@ -73,16 +73,16 @@ export function createVillageAssignments({
     if (claimed > 0 && claimed <= limits.village.hosted) return claimed;
     if (
       friendVillage &&
-      villages.sizeOf(numbered(friendVillage)) < size * limits.village.invitedFactor
+      villages.sizeOf(villageNumbered(friendVillage)) < size * limits.village.invitedFactor
     )
       return friendVillage;
     let village = firstVillage;
-    while (villages.sizeOf(numbered(village)) >= size) village += 1;
+    while (villages.sizeOf(villageNumbered(village)) >= size) village += 1;
     return village;
   };
 
   const seatIn = (village: number, clientIp: ClientIp, label?: string) => {
-    const seat = villages.seat(numbered(village), clientIp, label);
+    const seat = villages.seat(villageNumbered(village), clientIp, label);
     return seat.ok ? ok({ ...seat.value, village }) : seat;
   };
 

@@ -6,7 +6,10 @@ export type VillageId =
   | { readonly kind: "first" | "numbered"; readonly number: number }
   | { readonly kind: "website"; readonly site: string };
 
-export const numbered = (number: number): VillageId => ({ kind: kindOfNumber(number), number });
+export const villageNumbered = (number: number): VillageId => ({
+  kind: kindOfNumber(number),
+  number,
+});
 
 export const ofWebsite = (site: string): VillageId => ({ kind: "website", site });
 

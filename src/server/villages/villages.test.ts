@@ -13,7 +13,7 @@ import { createLeases } from "../cluster/leases.ts";
 import { createOccupancy } from "../cluster/occupancy.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { openBridge } from "./bridge.ts";
-import { labelOf, numbered, ofWebsite } from "./village-id.ts";
+import { labelOf, ofWebsite, villageNumbered } from "./village-id.ts";
 import { createVillages } from "./villages.ts";
 
 const clientIp = { mayRequest: () => true, acquireSlot: () => () => {} } as unknown as ClientIp;
@@ -121,7 +121,7 @@ test("a full server evicts an empty village for a new one, but never an occupied
   villages.hostAtMost(2);
   const alice = seat(2);
   await clock.pass({ seconds: 1 });
-  expect(villages.seat(numbered(3), clientIp)).toMatchObject({
+  expect(villages.seat(villageNumbered(3), clientIp)).toMatchObject({
     error: expect.stringContaining("village limit"),
   });
   alice.leave();
@@ -142,5 +142,5 @@ test("the residents start once the store has recovered from a failure", () =>
   }));
 
 function idOf(village: number | string) {
-  return typeof village === "string" ? ofWebsite(village) : numbered(village);
+  return typeof village === "string" ? ofWebsite(village) : villageNumbered(village);
 }

@@ -33,7 +33,7 @@ import { limits } from "../base/limits.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { onStoreError } from "../store/failures.ts";
-import { labelOf, numbered, type VillageId } from "./village-id.ts";
+import { labelOf, type VillageId, villageNumbered } from "./village-id.ts";
 import { createVillagePlaza, limitsOf, type VillagePlazaDeps } from "./village-plaza.ts";
 
 export interface VillageResidents {
@@ -339,7 +339,7 @@ export function createVillages(deps: VillagesDeps): Villages {
   const all = (): readonly Village[] => [...villages.values()];
 
   return {
-    first: add(numbered(firstVillage)).plaza,
+    first: add(villageNumbered(firstVillage)).plaza,
     plazaOf: (id: VillageId): RelayPlaza | undefined => villages.get(labelOf(id))?.plaza,
     sizeOf,
     seat,

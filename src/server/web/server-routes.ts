@@ -16,7 +16,7 @@ import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { RecentGuests } from "../residents/recent-guests.ts";
 import type { Store } from "../store/store.ts";
-import { numbered, ofWebsite, type VillageId } from "../villages/village-id.ts";
+import { ofWebsite, type VillageId, villageNumbered } from "../villages/village-id.ts";
 import type { Villages } from "../villages/villages.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
@@ -100,5 +100,5 @@ function villageAt(request: IncomingMessage): VillageId | undefined {
   if (website !== undefined) return ofWebsite(copyText(withoutWww(website)));
   const [, number = firstVillage] =
     /[?&]village=([1-9]\d{0,5})(?:&|$)/.exec(request.url ?? "") ?? [];
-  return numbered(Number(number));
+  return villageNumbered(Number(number));
 }

@@ -10,15 +10,17 @@
  *
  * Shape and hue match the reference, which deliberately draws no faces. A setting hides ours.
  */
+
 import type { Aura, NaraAppearance, NeighbourView } from "../../app/view/view.ts";
 import { clamp } from "../../nara/base/clamp.ts";
+import { type Appearance, unknownAppearance as blank } from "../../nara/identity/appearance.ts";
 import { hexToOklch, type Oklch, oklchToHex, parseHex } from "../oklch.ts";
 import { drawAccessory } from "./accessories.ts";
 import { drawFace, expressionOf, type Mood } from "./face.ts";
 import { drawProp } from "./props.ts";
 import { type Silhouette, silhouetteOf } from "./silhouette.ts";
 
-export type CreatureAppearance = Pick<NaraAppearance, "name" | "id" | "aura" | "personality"> &
+export type CreatureAppearance = Pick<NaraAppearance, "name" | keyof Appearance> &
   Partial<Pick<NeighbourView, "trendEmoji" | "character">>;
 
 export interface DrawingOptions {
@@ -45,12 +47,7 @@ export interface BodyExtent {
 }
 
 /** The placeholder for an unknown nara. It is drawn as an egg. */
-export const unknownAppearance: CreatureAppearance = {
-  name: "",
-  id: "",
-  aura: { primary: "", secondary: "" },
-  personality: { agreeableness: 0, sociability: 0, chill: 0 },
-};
+export const unknownAppearance: CreatureAppearance = { name: "", ...blank };
 
 /** The `viewBox` of both layers. */
 export const bodyBox = "-56 -56 112 112";

@@ -19,7 +19,7 @@ interface OpinionReasonsProps {
   readonly giver: string;
   readonly subject: string;
   readonly opinion: OpinionExplanation;
-  /** The figure on the screen, which may lag slightly behind the opinion. The reasons add up to it. */
+  /** The figure on the screen, which may lag slightly behind the opinion. */
   readonly points: number;
 }
 
@@ -47,7 +47,7 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
     phrase`, ${plain(texts.because(props.opinion, props.opinion.basis === "reported", watcher()))}.`;
   const tenths = createMemo(() => props.opinion.reasons.map(({ points }) => tenthsOf(points)));
   const rounding = (): number =>
-    tenths().reduce((rest, term) => rest - term, tenthsOf(props.points));
+    tenths().reduce((rest, term) => rest - term, tenthsOf(props.opinion.points ?? 0));
   const noteOn = ({ topic, objection }: CloutReason): ShownText => {
     if (objection) return texts.objections[objection](giver());
     // The sentence has already said so.

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { NeighbourView } from "../../app/view/view.ts";
-import { sampleNeighbour } from "../testing/sample-view.ts";
-import { buildLadder, findMoves } from "./clout-ladder.ts";
+import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
+import { buildLadder, findMoves, listPeopleAt } from "./clout-ladder.ts";
 import type { NaraKind } from "./names.ts";
 import { countPeople, listPeople } from "./people.ts";
 
@@ -98,4 +98,18 @@ test("people move by the places that they have gained or lost, once anybody has 
   const moves = findMoves(stepsOf({ ann: 7, bob: 6 }), now);
   expect(Object.fromEntries(moves)).toEqual({ eve: 2, bob: 0, ann: -2, dave: 0 });
   expect(findMoves(stepsOf({}), now).size).toBe(0);
+});
+
+test("whoever may have come since yesterday has not moved", () => {
+  const atMs = new Date(2027, 0, 9, 0, 30).getTime();
+  const firstSeen = { old: atMs - 1000, new: atMs + 1000, blurred: atMs - 1_800_000, unknown: 0 };
+  const sample = sampleView(0, atMs);
+  const neighbours = Object.entries(firstSeen).map(([name, firstSeenAtMs]) => ({
+    ...sampleNeighbour(2, atMs),
+    name,
+    online: "ONLINE" as const,
+    firstSeenAtMs,
+  }));
+  const people = listPeopleAt({ ...sample, neighbours }, () => "person", { atMs, scores: [] });
+  expect(people.map(({ name }) => name)).toEqual(["old"]);
 });

@@ -4,6 +4,7 @@
  */
 
 import { tenthsOf } from "../../app/base/rounding.ts";
+import { dayMs, isWholeDay } from "../../app/gate/days.ts";
 import type { CloutScore } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import type { NaraNames } from "./names.ts";
@@ -64,7 +65,11 @@ export function listPeopleAt(
   kindOf: NaraNames["kindOf"],
   { atMs, scores }: { readonly atMs: number; readonly scores: readonly CloutScore[] },
 ): readonly CloutPlace[] {
-  const known = view.neighbours.filter(({ firstSeenAtMs }) => firstSeenAtMs <= atMs);
+  // A first visit that is known only by its day may have been at its end.
+  const known = view.neighbours.filter(
+    ({ firstSeenAtMs: firstMs }) =>
+      firstMs > 0 && firstMs + (isWholeDay(firstMs) ? dayMs - 1 : 0) <= atMs,
+  );
   const present = new Set([...known, ...scores].map(({ name }) => name));
   return buildLadder(view, kindOf, scores).people.filter(({ name }) => present.has(name));
 }

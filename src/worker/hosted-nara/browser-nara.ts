@@ -89,7 +89,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       });
       const { plaza, ...reachability } = preparePlaza(connection.plaza, deps);
       const canReachPeers = (): Promise<boolean> => reachability.canReachPeers(nara);
-      const { isRemembered } = villageRulesOf(connection.mesh);
+      const { audience, isRemembered } = villageRulesOf(connection.mesh);
       const serviceValues = isRemembered ? values : createInMemoryStore();
       const visits = visitsService(serviceValues);
       const nara = createAppNara({
@@ -112,7 +112,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
           pageNeighboursService,
           ownNameService(connection.mesh, replaceName),
           outboxService(serviceValues, canReachPeers),
-          eventFilesService(shared.clock, !isRemembered),
+          eventFilesService(shared.clock, audience === "guests"),
           websiteVillageService(settings.village),
         ] as const,
       });

@@ -31,6 +31,7 @@ import type { NaraAppearance } from "../../app/view/view.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Failure } from "../../nara/base/failure.ts";
 import type { Result } from "../../nara/base/result.ts";
+import type { Appearance } from "../../nara/identity/appearance.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
 import type { HostedView } from "../hosted-nara/hosted-nara.ts";
@@ -155,7 +156,7 @@ export interface WorkerPort {
 }
 
 /** A nara's name and look, as far as they follow from its soul. */
-export type NaraPreview = Pick<NaraAppearance, "name" | "id" | "aura" | "personality">;
+export type NaraPreview = Pick<NaraAppearance, "name" | keyof Appearance>;
 
 /**
  * The host's state. It is resent in full when the status, a setting or the clock offset changes.

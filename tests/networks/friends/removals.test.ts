@@ -124,8 +124,8 @@ test("nothing is sent to a nara that the user has blocked, and its games do not 
     ana.acceptInvitation(code),
   ])
     expect(await post.during<unknown>(attempt)).toEqual(err({ code: "blocked" }));
-  expect((await post.during(troll.play("ana", "rock"), 30)).ok).toBe(false);
-  expect(ana.runtime.drops.of("blocked")).toBeGreaterThan(0);
+  const declined = err({ code: "unwilling-player", name: "ana" });
+  expect(await post.during(troll.play("ana", "rock"))).toEqual(declined);
   await post.done(troll.wave("ana"));
   expect(gameCount()).toBe(0);
   const { activities } = admitView(ana.view(), ana.runtime.apiOf(gateService).open());

@@ -1,15 +1,16 @@
 /**
- * The one series of a nara's clout: a function of the ledger and a moment. Home's tile, the ladder's
- * arrows, the chart and the rewind all read it.
+ * The one series of a nara's clout: a function of the ledger and a moment. Every earlier figure, such
+ * as those behind Home's change, the ladder's arrows, the chart and the rewind, is read from it.
  *
  * Invariants:
- * 1. The figure at a moment comes from the events up to it, with the limits of that moment. Nothing
- *    is stored, so no figure is compared with one that another ledger gave.
- * 2. At the present it equals the projection's score, unless an event is dated in the future.
- * 3. It is known only from the earliest remembered event, because nothing says how much has been
- *    forgotten. A nara that was born that day has started from 0.
+ * 1. The figure at a moment comes from the events up to it, with the limits of that moment. No
+ *    earlier figure is stored, because another ledger may have given it.
+ * 2. At the present it is the projection's score, which sums the same terms. Only events that are
+ *    dated in the future count there, and not here.
+ * 3. It starts at the oldest remembered event. If the nara was less than a day old then, it starts a
+ *    second earlier, at 0.
  * 4. What the village forgets after a day weighs nothing, so forgetting changes no figure.
- * 5. Figures leave here unrounded. A screen rounds each one once, by itself (base/rounding.ts).
+ * 5. Figures leave here unrounded. A screen rounds each one once (base/rounding.ts).
  */
 
 import { msOf } from "../../../nara/base/nanoseconds.ts";
@@ -20,7 +21,7 @@ import { dayMs } from "../../gate/days.ts";
 
 export type SeriesDeps = ReaderDeps<"lives" | "projections">;
 
-/** Leaves events out of a figure, to show what they have added. */
+/** Returns whether an event is included in a figure. */
 export type Counts = (event: SocialEvent) => boolean;
 
 /** How far back a chart goes, and so the earliest figure that a change may be measured from. */

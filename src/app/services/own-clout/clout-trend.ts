@@ -20,7 +20,7 @@ export const cloutTrend = v.object({
   change: v.optional(
     v.object({
       since: v.object({ points: v.number(), countedAtMs: v.number() }),
-      /** `earlier`: what happened before then counts for more, because a limit rose or news came late. */
+      /** `earlier`: older events count for more, because a limit has risen. */
       why: v.picklist([...cloutCauses, "fading", "earlier"]),
     }),
   ),

@@ -23,7 +23,7 @@ export const pastCloutService = builtInService({
       listCloutAt: query([v.pipe(v.array(wholeNumber(0)), v.maxLength(32))], (timesMs: number[]) =>
         timesMs.map((atMs) => {
           const [{ name }, scores] = [nara.me, listScoresAt(atMs, nara)];
-          const isBorn = nara.lives.summaryOf(name).startMs <= atMs;
+          const isBorn = (nara.lives.summaryOf(name).startMs || Infinity) <= atMs;
           if (isBorn && !scores.some((score) => score.name === name))
             scores.push({ name, points: 0 });
           return { atMs, scores };

@@ -14,6 +14,7 @@ import { looksLikeGoNara } from "../../../nara/life/go-naras.ts";
 import { hasSentStatus } from "../../../nara/neighbours/neighbour.ts";
 import type { CloutTerms } from "../../../nara/projections/clout.ts";
 import { sumPoints } from "../../../nara/projections/clout-limits.ts";
+import { isFamiliar } from "../../gate/standing.ts";
 import type { NaraGate } from "../gate.ts";
 import { type Counts, listScoresAt } from "../own-clout/clout-series.ts";
 import {
@@ -33,11 +34,9 @@ export function opinionsAt(
   const { ledger, ignoredEvents, projections } = nara;
   const atS = Math.floor(atMs / 1000);
   const blurred = new Set(timeline.dayAt(atMs).flatMap((it) => (it.isBlurred ? it.event : [])));
-  /** The user may know when the clout of these naras has changed. */
-  const isFamiliar = (name: string): boolean =>
-    ["own", "friend", "resident"].includes(gate.standingOf({ name }));
   const counts: Counts = (event) =>
-    !blurred.has(event) || isFamiliar(projections.clout.contributionOf(event, atS)?.name ?? "");
+    !blurred.has(event) ||
+    isFamiliar(gate.standingOf({ name: projections.clout.contributionOf(event, atS)?.name }));
   const terms = new Map<string, CloutTerms>();
   const termsOf = (name: string): CloutTerms => {
     const known = terms.get(name) ?? projections.clout.replayOf(name).termsAt(atS, counts);

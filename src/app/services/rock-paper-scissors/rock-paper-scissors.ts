@@ -52,7 +52,11 @@ const options = { perMinute: gamesPerMinute, maxAgeMs: 60_000, alsoOverPlaza: tr
 
 // Commit phase. An opponent declines by sending an empty commitment.
 export const commit = meshRequest("rps:commit", sealedHand, options);
-export const challenge = meshRequest("rps:challenge", sealedHand, { ...options, response: commit });
+export const challenge = meshRequest("rps:challenge", sealedHand, {
+  ...options,
+  acceptsBlocked: true,
+  response: commit,
+});
 // Reveal phase.
 export const result = meshRequest("rps:result", shownHand, options);
 export const reveal = meshRequest("rps:reveal", shownHand, { ...options, response: result });

@@ -107,7 +107,7 @@ export const albumService = service({
         }
       });
 
-    /** The album is the user's collection. Only a block takes out a game or a reply, while it lasts. */
+    /** Hides the games and stamps that involve a blocked nara. All other items stay. */
     const isShown = (item: AlbumItem): boolean =>
       (item.kind !== "game" && item.kind !== "stamp") ||
       narasIn(item).every((mark) => gate.standingOf(mark) !== "blocked");

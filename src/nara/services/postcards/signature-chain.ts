@@ -43,8 +43,8 @@ const scriptedPrefix = "scripted";
 /**
  * Marks a new postcard as part of a resident's script. Its journey causes no events, and so no clout.
  *
- * @param addressee a name in the message. Its offset and length follow in the id, each as two
- *   hexadecimal digits, because a postcard has no other field that all carriers preserve
+ * @param addressee the visitor whom the message names. The id has the name's offset and length, as
+ *   two hexadecimal digits each, because carriers preserve no other field
  */
 export function asScripted(card: Postcard, addressee = ""): Postcard {
   const digits = [card.message.indexOf(addressee), addressee.length].map((number) =>

@@ -159,9 +159,9 @@ export function handleMessages(
     own.addBuzz(buzzOf.howdy);
     const known = neighbourhood.get(from);
     if (known === undefined || !hasSentStatus(known)) {
-      const { id, aura, personality, flair } = payload.me;
+      const [{ id, aura, ...stated }, { flair }] = [appearanceIn(payload.me), payload.me];
       offerStatus(from, {
-        personality,
+        ...stated,
         ...(id && !known?.status.id && { id }),
         ...(aura.primary && { aura }),
         ...(flair && { flair }),

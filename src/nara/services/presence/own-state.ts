@@ -9,6 +9,7 @@ import { BoundedMap } from "../../base/bounded-map.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
 import type { Aura, Barrio } from "../../identity/appearance.ts";
+import { appearanceIn } from "../../identity/appearance.ts";
 import { auraOf } from "../../identity/aura.ts";
 import {
   barrioOf,
@@ -356,11 +357,9 @@ const withoutDetails = (status: NaraStatus): NaraStatus => ({
   observations: status.observations === null ? null : new Map(),
   trend: status.trend,
   trendEmoji: status.trendEmoji,
-  personality: status.personality,
-  aura: status.aura,
+  ...appearanceIn(status),
   version: status.version,
   publicKey: status.publicKey,
-  id: status.id,
   meshEnabled: status.meshEnabled,
   meshIp: status.meshIp,
   transportMode: status.transportMode,

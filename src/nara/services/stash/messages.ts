@@ -106,11 +106,11 @@ const noOwner = "owner_id required";
 // ── Behaviours ──────────────────────────────────────────────────────────────────────────────
 
 export const stashAck = meshRequest("stash:ack", stashPayloads["stash:ack"], {
-  isProtocol: true,
+  acceptsBlocked: true,
   perMinute: perMinute.ack,
 });
 export const stashStore = meshRequest("stash:store", stashPayloads["stash:store"], {
-  isProtocol: true,
+  acceptsBlocked: true,
   perMinute: perMinute.store,
   limits: stashLimits,
   response: stashAck,
@@ -120,13 +120,13 @@ export const stashStore = meshRequest("stash:store", stashPayloads["stash:store"
  * yet.
  */
 export const stashResponse = meshRequest("stash:response", stashPayloads["stash:response"], {
-  isProtocol: true,
+  acceptsBlocked: true,
   perMinute: perMinute.response,
   limits: stashLimits,
   isRetried: true,
 });
 export const stashRequest = meshRequest("stash:request", stashPayloads["stash:request"], {
-  isProtocol: true,
+  acceptsBlocked: true,
   perMinute: perMinute.request,
   response: stashResponse,
 });
@@ -141,7 +141,7 @@ export const refreshTopic = "nara/plaza/stash_refresh";
  */
 export const createStashRefresh = (hasNoteOf: (ownerName: string) => boolean) =>
   ephemeral("stash-refresh", stashPayloads["stash-refresh"], {
-    isProtocol: true,
+    acceptsBlocked: true,
     topic: refreshTopic,
     perMinute: perMinute.refresh,
     // Drop older messages, which can only be replays.
