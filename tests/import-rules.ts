@@ -121,7 +121,8 @@ const naraFilesForPages = sources(
   "nara/events/quips.ts",
   // The first screen must not import this file, because its word lists are large.
   "nara/identity/names.ts",
-  "nara/identity/(?:appearance|appearance-schema|nara-kind).ts",
+  "nara/base/appearance.ts",
+  "nara/identity/(?:appearance-schema|nara-kind).ts",
   "nara/web-api/quips.ts",
   "app/activity/(?:activity|journeys).ts",
   "app/view/(?:absent-neighbour|album-items|sleeping-guest|view-parts).ts",

@@ -63,6 +63,13 @@ export type {
   TracedEvent,
 } from "../app/view/trace-view.ts";
 export type { MeView, NaraAppearance, NeighbourView } from "../app/view/view.ts";
+export type {
+  Appearance,
+  Aura,
+  Barrio,
+  OnlineState,
+  Personality,
+} from "../nara/base/appearance.ts";
 export type { DropReason } from "../nara/base/drops.ts";
 export type { Failure, StorageError } from "../nara/base/failure.ts";
 export type {
@@ -92,13 +99,6 @@ export {
 } from "../nara/codec/go-types.ts";
 export type { EventFacts, EventType, Participants } from "../nara/events/event-facts.ts";
 export type { EventKindName } from "../nara/events/sync-event.ts";
-export type {
-  Appearance,
-  Aura,
-  Barrio,
-  OnlineState,
-  Personality,
-} from "../nara/identity/appearance.ts";
 export type { Coordinate } from "../nara/identity/barrio.ts";
 export type { NaraKind } from "../nara/identity/nara-kind.ts";
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";

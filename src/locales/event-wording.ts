@@ -1,9 +1,9 @@
 /** Puts events, jokes and failures into the words of a language. */
 
+import { founderOf, trendNameOf } from "../nara/base/appearance.ts";
 import type { Failure } from "../nara/base/failure.ts";
 import type { EventFacts } from "../nara/events/event-facts.ts";
 import { hasQuips, type JokeSource, jokeIndexOf, type Quips } from "../nara/events/quips.ts";
-import { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 import type { NameResolver, ShownName } from "../shared/display-name.ts";
 import { type Phrase, plain, type ShownText, withName } from "./phrase.ts";
 

@@ -1,8 +1,8 @@
 /** Connects the web API to the services of a running nara. */
 
+import { founderOf } from "./base/appearance.ts";
 import { createLogger } from "./base/ports.ts";
 import { namesIn, type SyncEvent } from "./events/sync-event.ts";
-import { founderOf } from "./identity/appearance.ts";
 import { readerWhere } from "./ledger/queries.ts";
 import type { Postcard } from "./mesh/wire/protocol.ts";
 import type { WebApiFactory } from "./nara-requests.ts";

@@ -4,6 +4,7 @@
  */
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
+import type { Personality } from "../../src/nara/base/appearance.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
 import type { TierOf } from "../../src/nara/base/tiers.ts";
@@ -17,7 +18,6 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../../src/nara/events/sync-event.ts";
-import type { Personality } from "../../src/nara/identity/appearance.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { createEventVerifier, type EventOrigin } from "../../src/nara/trust/event-verifier.ts";
 import { createIngestion } from "../../src/nara/trust/ingestion.ts";

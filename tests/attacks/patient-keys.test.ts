@@ -79,6 +79,9 @@ test("a day online lifts no limit on clout, and lets no flood erase a regular's"
     }
   };
   await attack(1, 800);
+  // Among Go naras, more events count. That is no effect of the time online.
+  for (const key of keys) key.stayOnline();
+  await clock.pass({ seconds: 5 });
 
   // Skip the idle time, until ten minutes before the keys become trusted.
   const idleMs = (24 * 60 - 10) * 60_000;

@@ -22,12 +22,12 @@
  * | an event from before it connected, which is older than the latest 500 interactions that a resident had for it then | a page's window |
  */
 import { isDeepStrictEqual } from "node:util";
+import type { Personality } from "../../src/nara/base/appearance.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import { isReconnect } from "../../src/nara/events/presence.ts";
 import { isHeartbeat, type SocialPayload } from "../../src/nara/events/social.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../../src/nara/events/sync-event.ts";
-import type { Personality } from "../../src/nara/identity/appearance.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createClout } from "../../src/nara/projections/clout.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import type { Personality } from "../../src/nara/base/appearance.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
-import type { Personality } from "../../src/nara/identity/appearance.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createProjections } from "../../src/nara/projections/projections.ts";
 import { unlimited } from "../../src/nara/testing/unlimited-clout.ts";

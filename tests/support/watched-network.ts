@@ -5,10 +5,10 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
+import type { OnlineState } from "../../src/nara/base/appearance.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import type { OnlineState } from "../../src/nara/identity/appearance.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";

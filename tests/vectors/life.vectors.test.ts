@@ -3,7 +3,7 @@
  * (docs/reference/protocol/identity.md §4–§7, docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect } from "vitest";
-import type { OnlineState } from "../../src/nara/identity/appearance.ts";
+import type { OnlineState } from "../../src/nara/base/appearance.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import {
   areInSameBarrio,

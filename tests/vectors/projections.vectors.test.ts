@@ -5,8 +5,8 @@
  */
 
 import { expect } from "vitest";
+import type { Personality } from "../../src/nara/base/appearance.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
-import type { Personality } from "../../src/nara/identity/appearance.ts";
 import { type Coordinate, distanceMs } from "../../src/nara/identity/barrio.ts";
 import { unknownLife } from "../../src/nara/life/evidence.ts";
 import { foldLife } from "../../src/nara/life/fold.ts";

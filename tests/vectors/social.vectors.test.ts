@@ -3,6 +3,7 @@
  * events-and-ledger.md §5).
  */
 import { expect } from "vitest";
+import type { OnlineState, Personality } from "../../src/nara/base/appearance.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { quipIndex } from "../../src/nara/events/quips.ts";
 import {
@@ -11,7 +12,6 @@ import {
   type SyncEvent,
   validateEvent,
 } from "../../src/nara/events/sync-event.ts";
-import type { OnlineState, Personality } from "../../src/nara/identity/appearance.ts";
 import { livenessTtlMs, unknownLife } from "../../src/nara/life/evidence.ts";
 import { foldLife } from "../../src/nara/life/fold.ts";
 import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/go-accounting.ts";

@@ -4,7 +4,7 @@
  */
 
 import { expect } from "vitest";
-import type { OnlineState } from "../../src/nara/identity/appearance.ts";
+import type { OnlineState } from "../../src/nara/base/appearance.ts";
 import { isLongGone } from "../../src/nara/life/lives.ts";
 import {
   joinsBelow,

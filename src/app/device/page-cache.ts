@@ -1,8 +1,8 @@
 /** What only a page needs of the nara cache. */
 
 import * as v from "valibot";
+import { appearanceIn } from "../../nara/base/appearance.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import { appearanceIn } from "../../nara/identity/appearance.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { parsePageCache } from "../services/cached-naras.ts";

@@ -1,7 +1,7 @@
 /** The rules for the names and texts of one nara, by its visibility (standing.ts). */
 
+import type { Appearance } from "../../nara/base/appearance.ts";
 import { cleanText } from "../../nara/codec/written-text.ts";
-import type { Appearance } from "../../nara/identity/appearance.ts";
 import { admit, type Rules, type TextRule, verbatim } from "./shown.ts";
 import type { Visibility } from "./standing.ts";
 

@@ -1,6 +1,6 @@
 /** Says who has written each text in the descriptions of naras, and in the user's correspondence. */
 
-import { founderOf } from "../../nara/identity/appearance.ts";
+import { founderOf } from "../../nara/base/appearance.ts";
 import { knownStamp, welcomesUnnamed } from "../activity/shown-activity.ts";
 import { type Author, nothing } from "../gate/author.ts";
 import { toWholeDay } from "../gate/days.ts";

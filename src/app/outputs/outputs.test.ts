@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { postcards } from "../../locales/en/resident-lines.ts";
+import { unknownAppearance } from "../../nara/base/appearance.ts";
 import { stamps } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { unknownAppearance } from "../../nara/identity/appearance.ts";
 import { generateName } from "../../nara/identity/names.ts";
 import { withCarried } from "../../nara/services/postcards/postcards-view.ts";
 import { asScripted, newPostcard } from "../../nara/services/postcards/signature-chain.ts";

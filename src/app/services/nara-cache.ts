@@ -17,10 +17,10 @@
  * 7. A website village leaves no record, and changes none.
  */
 
+import { appearanceIn } from "../../nara/base/appearance.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import { appearanceIn } from "../../nara/identity/appearance.ts";
 import { browserBadge, kindByFlair } from "../../nara/identity/nara-kind.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { builtInService, type Service, type ServiceContext } from "../../nara/runtime/service.ts";

@@ -5,7 +5,7 @@
  */
 
 import * as v from "valibot";
-import type { Appearance } from "../../nara/identity/appearance.ts";
+import type { Appearance } from "../../nara/base/appearance.ts";
 import { checkedAppearanceEntries } from "../../nara/identity/appearance-schema.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** What the worker and the page both know about neighbours that have not described themselves. */
 
-import { type Appearance, appearanceIn } from "../../nara/identity/appearance.ts";
+import { type Appearance, appearanceIn } from "../../nara/base/appearance.ts";
 import { browserBadge } from "../../nara/identity/nara-kind.ts";
 import type { FriendProfile } from "../services/friends/current-card.ts";
 import type { NaraAppearance, NeighbourView } from "./view.ts";

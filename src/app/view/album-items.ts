@@ -7,7 +7,7 @@
  * fields that do not apply to an item's kind are 0 or "".
  */
 
-import { appearanceIn } from "../../nara/identity/appearance.ts";
+import { appearanceIn } from "../../nara/base/appearance.ts";
 import type { ActivityOf } from "../activity/activity.ts";
 import { firstCharacter } from "../activity/journeys.ts";
 import { compareHands, type GameResult, handIcons, hands } from "../base/hands.ts";

@@ -8,8 +8,9 @@
  * | `device` | the people that this device has seen within a week |
  * | `offline` | these, and the residents, which are presumably still online |
  */
+
+import { appearanceIn } from "../../nara/base/appearance.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { appearanceIn } from "../../nara/identity/appearance.ts";
 import { isHeardSinceConnecting, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
 import { historyService } from "../../nara/services/history/history.ts";

@@ -5,11 +5,11 @@
  * filled from the queues in turn. So a flood of one sort displaces only entries of that sort.
  */
 
+import type { Personality } from "../../nara/base/appearance.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { MessageEntry } from "../../nara/base/tracer.ts";
 import { factsOf } from "../../nara/events/event-facts.ts";
 import { encodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
-import type { Personality } from "../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { NaraCore } from "../../nara/nara.ts";
 import type { EventEntry, TraceEntry } from "../../nara/runtime/trace.ts";

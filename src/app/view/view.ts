@@ -4,20 +4,20 @@
  * view-parts.ts combines these types into `NaraView`.
  */
 
+import type { Appearance, Barrio, OnlineState } from "../../nara/base/appearance.ts";
 import type { TeaseReason } from "../../nara/events/quips.ts";
-import type { Appearance, Barrio, OnlineState } from "../../nara/identity/appearance.ts";
 import type { NaraKind } from "../../nara/identity/nara-kind.ts";
 import type { Support } from "../../nara/neighbours/extensions.ts";
 import type { CharacterId } from "../base/characters.ts";
 
-export type { DropCount } from "../../nara/base/drops.ts";
 export type {
   Appearance,
   Aura,
   Barrio,
   OnlineState,
   Personality,
-} from "../../nara/identity/appearance.ts";
+} from "../../nara/base/appearance.ts";
+export type { DropCount } from "../../nara/base/drops.ts";
 export type { TransportChoice, TransportMode } from "../../nara/mesh/transport-mode.ts";
 export type { PlazaView } from "../../nara/runtime/plaza-connection.ts";
 export type {

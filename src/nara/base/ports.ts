@@ -7,7 +7,7 @@
  * forwards HTTP requests to it through a WebSocket tunnel.
  */
 
-import type { Appearance } from "../identity/appearance.ts";
+import type { Appearance } from "./appearance.ts";
 import { err, type Result } from "./result.ts";
 import type { VillageKind } from "./village-kinds.ts";
 

@@ -1,7 +1,7 @@
 /** The one schema of an appearance. Every stored or received record that has one includes it. */
 
 import * as v from "valibot";
-import type { Appearance } from "./appearance.ts";
+import type { Appearance } from "../base/appearance.ts";
 
 type Entries = { readonly [Field in keyof Appearance]: v.GenericSchema<Appearance[Field]> };
 

@@ -3,9 +3,10 @@
  * and uptime, and are slightly tinted by a simulated light source, the "lamp"
  * (docs/reference/protocol/identity.md §5).
  */
+
+import type { Aura, Personality } from "../base/appearance.ts";
 import { clamp } from "../base/clamp.ts";
 import { utf8 } from "../codec/utf8.ts";
-import type { Aura, Personality } from "./appearance.ts";
 
 export interface AuraSource {
   readonly soulText: string;

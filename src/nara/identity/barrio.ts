@@ -7,11 +7,11 @@
  * "§6" refers to docs/reference/protocol/identity.md.
  */
 
+import type { Barrio } from "../base/appearance.ts";
 import { formatRfc3339 } from "../codec/go-time.ts";
 import { float64, pointer, struct } from "../codec/go-types.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
-import type { Barrio } from "./appearance.ts";
 import { barrios, pick } from "./words.ts";
 
 /**

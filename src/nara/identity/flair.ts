@@ -4,9 +4,9 @@
  * See docs/reference/protocol/identity.md §4.
  */
 
+import type { OnlineState } from "../base/appearance.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { compareUtf8, utf8 } from "../codec/utf8.ts";
-import type { OnlineState } from "./appearance.ts";
 import { createGoRand } from "./go-rand.ts";
 import type { HostBadges } from "./host.ts";
 import { browserBadge } from "./nara-kind.ts";

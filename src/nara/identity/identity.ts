@@ -4,11 +4,11 @@
  */
 
 import { sha256 } from "#sha256";
+import type { Personality } from "../base/appearance.ts";
 import type { Random } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
-import type { Personality } from "./appearance.ts";
 import { personalFlair } from "./flair.ts";
 import {
   fallbackNames,

@@ -17,7 +17,7 @@
  * The UI uses this file, so it imports only types.
  */
 
-import type { Appearance } from "./appearance.ts";
+import type { Appearance } from "../base/appearance.ts";
 
 /**
  * Who runs a nara: its server, the Go program, a person in a browser, or another program. It is

@@ -1,6 +1,6 @@
+import type { Personality } from "../base/appearance.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
-import type { Personality } from "./appearance.ts";
 import { createGoRand } from "./go-rand.ts";
 
 /**

@@ -8,7 +8,7 @@
  *
  * A **greeting** is a hey_there or a chau. All times are Unix milliseconds.
  */
-import type { OnlineState } from "../identity/appearance.ts";
+import type { OnlineState } from "../base/appearance.ts";
 
 /**
  * A life up to its last evidence. 0 means unknown or never. Summaries are stored and sent to other

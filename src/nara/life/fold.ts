@@ -19,8 +19,9 @@
  * 5. The fold never uses the skew of the nara's clock. That is decided as its input is recorded
  *    (evidence-recorder.ts and `withStartsMatched`). It allows only for the clocks of witnesses.
  */
+
+import type { OnlineState } from "../base/appearance.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
-import type { OnlineState } from "../identity/appearance.ts";
 import {
   type BootstrapSummary,
   creditedMsOf,

@@ -10,10 +10,10 @@
  *   (`MissingReport`).
  */
 
+import { type OnlineState, parseOnlineState } from "../base/appearance.ts";
 import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
 import type { ObservationPayload } from "../events/observation.ts";
 import { isSigned, oldestFirst, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import { type OnlineState, parseOnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
 import { maxSkewMs } from "./evidence.ts";

@@ -19,9 +19,9 @@
  * A Go nara runs the reference implementation, and sends no heartbeats (go-naras.ts).
  */
 
+import type { OnlineState } from "../base/appearance.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { embedsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/appearance.ts";
 import {
   creditedMsOf,
   type Evidence,

@@ -2,11 +2,12 @@
  * Reads what the events in the ledger say about a nara's life: the reports that fill the observer's
  * gaps (evidence.ts), and the start time. Go naras run the reference implementation.
  */
+
+import { parseOnlineState } from "../base/appearance.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { signersOf } from "../events/checkpoint.ts";
 import { isReconnect } from "../events/presence.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import { parseOnlineState } from "../identity/appearance.ts";
 import { type LifeReport, livenessTtlMs, maxSkewMs } from "./evidence.ts";
 import { reportedRestarts, reportedStartS, reportsAbout } from "./go-accounting.ts";
 

@@ -5,7 +5,7 @@
  * chattiness (0–100), which in turn sets how often the nara publishes its newspaper
  * (docs/reference/protocol/presence-and-life.md §4).
  */
-import type { OnlineState } from "../identity/appearance.ts";
+import type { OnlineState } from "../base/appearance.ts";
 
 /** The buzz of a nara when it starts. */
 export const startingBuzz = 100;

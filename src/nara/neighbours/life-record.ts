@@ -4,6 +4,8 @@
  * identity.md §8).
  */
 
+import type { OnlineState } from "../base/appearance.ts";
+import { parseOnlineState } from "../base/appearance.ts";
 import {
   convertedType,
   encodeGo,
@@ -14,8 +16,6 @@ import {
   struct,
   text,
 } from "../codec/go-types.ts";
-import type { OnlineState } from "../identity/appearance.ts";
-import { parseOnlineState } from "../identity/appearance.ts";
 
 /**
  * What an observer knows about one nara. The protocol calls this record an observation, but it is

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { trendNameOf } from "../identity/appearance.ts";
+import { trendNameOf } from "../base/appearance.ts";
 import { noLife } from "./life-record.ts";
 import {
   decodeStatus,

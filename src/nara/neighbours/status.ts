@@ -4,6 +4,7 @@
  * docs/reference/protocol/identity.md §8.
  */
 
+import { type Appearance, founderOf } from "../base/appearance.ts";
 import type { DropReason } from "../base/drops.ts";
 import { maxCoordinateMs, maxFieldBytes } from "../base/limits.ts";
 import { err, type Result } from "../base/result.ts";
@@ -24,7 +25,6 @@ import {
 } from "../codec/go-types.ts";
 import { utf8Length } from "../codec/utf8.ts";
 import { cleanNickname } from "../codec/written-text.ts";
-import { type Appearance, founderOf } from "../identity/appearance.ts";
 import { type Coordinate, coordinatesOnWire } from "../identity/barrio.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { highestBuzz, lowestBuzz, maxChattiness } from "./buzz.ts";

@@ -26,7 +26,7 @@
  * The reference has no limits (docs/reference/differences.md, Social life).
  */
 
-import type { Personality } from "../identity/appearance.ts";
+import type { Personality } from "../base/appearance.ts";
 
 export type CloutSource = "trusted" | "own" | "strangers";
 

@@ -12,9 +12,9 @@
  */
 
 import { createTextHasher } from "#sha256";
+import type { Personality } from "../base/appearance.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
-import type { Personality } from "../identity/appearance.ts";
 import {
   type CloutGroup,
   createCloutGroups,

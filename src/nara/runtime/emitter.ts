@@ -3,6 +3,7 @@
  * requests.
  */
 
+import type { Personality } from "../base/appearance.ts";
 import { maxFutureNs } from "../base/limits.ts";
 import type { Cancel, Clock, KeyPair, Logger } from "../base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../base/result.ts";
@@ -20,7 +21,6 @@ import {
   signSyncEvent,
   validateEvent,
 } from "../events/sync-event.ts";
-import type { Personality } from "../identity/appearance.ts";
 import { alreadyChecked } from "../ledger/event-trust.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import { findSupport } from "../neighbours/extensions.ts";

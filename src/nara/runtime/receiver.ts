@@ -16,6 +16,7 @@
  * to the ingestion.
  */
 
+import type { Personality } from "../base/appearance.ts";
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
@@ -38,7 +39,6 @@ import {
   type SyncEvent,
   targetOf,
 } from "../events/sync-event.ts";
-import type { Personality } from "../identity/appearance.ts";
 import { readWireMessage } from "../mesh/wire/protocol.ts";
 import { createEventVerifier } from "../trust/event-verifier.ts";
 import { createIngestion, type IngestedEvent } from "../trust/ingestion.ts";

@@ -16,12 +16,12 @@
  * `presence.onNeighbourChange`, and any other service through local messages.
  */
 
+import type { Personality } from "../base/appearance.ts";
 import { type DropReason, isDropReason } from "../base/drops.ts";
 import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
 import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
-import type { Personality } from "../identity/appearance.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Sealed, UnsealError } from "../identity/seal.ts";
 import type { Mesh } from "../mesh/mesh.ts";

@@ -4,9 +4,10 @@
  * in the nara's published status, and causes no event (docs/reference/protocol/presence-and-life.md
  * §7, Trends).
  */
+
+import { founderOf, type Personality, trendNameOf } from "../base/appearance.ts";
 import { createListeners } from "../base/listeners.ts";
 import { shuffled } from "../base/random.ts";
-import { founderOf, type Personality, trendNameOf } from "../identity/appearance.ts";
 import { monthAt, vibeOf } from "../identity/barrio.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
 import {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import type { OnlineState } from "../base/appearance.ts";
 import { heartbeatPayload } from "../events/social.ts";
 import {
   encodeSyncEvent,
@@ -7,7 +8,6 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/appearance.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { toPrintedEvent } from "../testing/event-lists.ts";

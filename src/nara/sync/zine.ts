@@ -3,6 +3,7 @@
  * which naras exchange as gossip (docs/reference/protocol/events-and-ledger.md §7).
  */
 
+import type { OnlineState } from "../base/appearance.ts";
 import type { DropReason } from "../base/drops.ts";
 import { maxFutureNs, maxSyncEvents, zineSpanNs } from "../base/limits.ts";
 import { nsOfS, nsPerS } from "../base/nanoseconds.ts";
@@ -12,7 +13,6 @@ import { encodeGo, int64, list, raw, struct, text } from "../codec/go-types.ts";
 import type { JsonError } from "../codec/json-reader.ts";
 import { isHeartbeat } from "../events/social.ts";
 import { encodeSyncEvent, oldestFirst, type SyncEvent } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Ingestion } from "../trust/ingestion.ts";
 import {

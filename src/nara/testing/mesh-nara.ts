@@ -4,6 +4,7 @@
  */
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import type { Personality } from "../base/appearance.ts";
 import type { DropReason } from "../base/drops.ts";
 import type {
   Clock,
@@ -15,7 +16,6 @@ import type {
 } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
-import type { Personality } from "../identity/appearance.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import { createIdentity } from "../identity/identity.ts";
 import { trustAll } from "../ledger/event-trust.ts";

@@ -7,6 +7,7 @@ import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { createInMemoryPlaza, type InMemoryPlaza } from "../../simulation/in-memory-plaza.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
+import type { Personality } from "../base/appearance.ts";
 import type { Crypto, KeyPair, LogLine, MeshTransport, Ports } from "../base/ports.ts";
 import { err, ok } from "../base/result.ts";
 import { encodeBase64 } from "../codec/base64.ts";
@@ -19,7 +20,6 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../events/sync-event.ts";
-import type { Personality } from "../identity/appearance.ts";
 import { type Identity, mintIdentity } from "../identity/identity.ts";
 import { createVault, type Vault } from "../identity/seal.ts";
 import { signResponse } from "../mesh/wire/auth.ts";

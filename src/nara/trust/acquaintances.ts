@@ -5,10 +5,11 @@
  * Residents serve this list to the browser naras on their server, and store the list in their
  * backups. Equal peers serve it to each other. It is an extension that the reference does not have.
  */
+
+import { parseOnlineState } from "../base/appearance.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import { canonicalBase64 } from "../codec/base64.ts";
 import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
-import { parseOnlineState } from "../identity/appearance.ts";
 import type { SharedLife } from "../life/evidence.ts";
 import type { Lives } from "../life/lives.ts";
 import type { Directory } from "./directory.ts";

@@ -1,6 +1,6 @@
 /** Sets the limits on the clout of naras that are not believed in full (projections/clout-limits.ts). */
 
-import type { Personality } from "../identity/appearance.ts";
+import type { Personality } from "../base/appearance.ts";
 import type { CloutLimits } from "../projections/clout-limits.ts";
 import { storesPostcards, storesSocial } from "./personality-filter.ts";
 

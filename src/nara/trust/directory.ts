@@ -22,10 +22,10 @@
  * 5. A key's offers are deleted when it is unpinned.
  */
 
+import { appearanceIn, unknownAppearance } from "../base/appearance.ts";
 import { BoundedMap } from "../base/bounded-map.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel, KnownAppearance } from "../base/ports.ts";
-import { appearanceIn, unknownAppearance } from "../identity/appearance.ts";
 import { kindByFlair, type NaraKind } from "../identity/nara-kind.ts";
 import { type IdOwner, type KeyClaims, type Keyring, maxPins } from "./keyring.ts";
 import type { KindEvidence } from "./kind-evidence.ts";

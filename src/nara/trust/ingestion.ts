@@ -15,6 +15,8 @@
  * Admission never depends on this nara's current view of a peer's life (online state, restarts and
  * uptime). Lists of events enter through list-ingestion.ts.
  */
+
+import type { Personality } from "../base/appearance.ts";
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropError, DropReason } from "../base/drops.ts";
 import { type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
@@ -28,7 +30,6 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
-import type { Personality } from "../identity/appearance.ts";
 import type { CheckedEvent } from "../ledger/event-trust.ts";
 import type { AddError, AddOptions, Ledger } from "../ledger/ledger.ts";
 import { latestCheckpointOf } from "../ledger/queries.ts";

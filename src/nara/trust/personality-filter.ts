@@ -3,9 +3,10 @@
  * to 100, called chill, agreeableness and sociability (docs/reference/protocol/events-and-ledger.md
  * §5, social filter and importance rule).
  */
+
+import type { Personality } from "../base/appearance.ts";
 import { journeyStepOf } from "../events/journey-steps.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
-import type { Personality } from "../identity/appearance.ts";
 
 /**
  * The thresholds of docs/reference/protocol/events-and-ledger.md §5. They are inclusive: at exactly

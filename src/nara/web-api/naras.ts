@@ -3,12 +3,12 @@
  * `/profile/…` (docs/reference/protocol/ui-and-api.md §b).
  */
 
+import type { Barrio } from "../base/appearance.ts";
+import { parseOnlineState } from "../base/appearance.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goMap } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/sync-event.ts";
-import type { Barrio } from "../identity/appearance.ts";
-import { parseOnlineState } from "../identity/appearance.ts";
 import { notFound, rawJsonResponse } from "../mesh/wire/http.ts";
 import {
   encodeLifeRecord,

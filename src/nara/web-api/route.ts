@@ -5,6 +5,7 @@
  * are sorted. The others are Go structs, whose keys are in declaration order.
  */
 
+import type { Barrio } from "../base/appearance.ts";
 import type { DropReason } from "../base/drops.ts";
 import type { ErrorLog } from "../base/listeners.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
@@ -12,7 +13,6 @@ import type { Clock, Crypto, MeshHeaders, MeshResponse, Ports } from "../base/po
 import type { Result } from "../base/result.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { goFloat, goMap, goString } from "../codec/go-format.ts";
-import type { Barrio } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Life, Lives } from "../life/lives.ts";
 import type { WorkBudget } from "../mesh/endpoints/work-budget.ts";

@@ -4,9 +4,9 @@
  */
 
 import * as v from "valibot";
+import { founderOf } from "../../nara/base/appearance.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { carriedKeyOf, decodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
-import { founderOf } from "../../nara/identity/appearance.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { listRecoveryIds } from "../store/recovery-index.ts";
 import { decodeJson, encodeJson, type Store, type Table } from "../store/store.ts";

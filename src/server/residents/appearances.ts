@@ -12,6 +12,7 @@ import { admit, verbatim } from "../../app/gate/shown.ts";
 import type { Ties } from "../../app/gate/standing.ts";
 import { hatRules } from "../../app/outputs/naras.ts";
 import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
+import { appearanceIn, founderOf } from "../../nara/base/appearance.ts";
 import { msOf, secondsOf } from "../../nara/base/nanoseconds.ts";
 import type {
   BootstrapPeer,
@@ -21,7 +22,6 @@ import type {
   KnownAppearance,
 } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { appearanceIn, founderOf } from "../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { kindByFlair } from "../../nara/identity/nara-kind.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";

@@ -3,8 +3,8 @@
 import { findCharacter } from "../../app/base/characters.ts";
 import { tenthsOf } from "../../app/base/rounding.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
+import { appearanceIn } from "../../nara/base/appearance.ts";
 import type { BootstrapPeer } from "../../nara/base/ports.ts";
-import { appearanceIn } from "../../nara/identity/appearance.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { median } from "../../shared/median.ts";

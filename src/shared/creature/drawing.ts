@@ -12,8 +12,8 @@
  */
 
 import type { Aura, NaraAppearance, NeighbourView } from "../../app/view/view.ts";
+import { type Appearance, unknownAppearance as blank } from "../../nara/base/appearance.ts";
 import { clamp } from "../../nara/base/clamp.ts";
-import { type Appearance, unknownAppearance as blank } from "../../nara/identity/appearance.ts";
 import { hexToOklch, type Oklch, oklchToHex, parseHex } from "../oklch.ts";
 import { drawAccessory } from "./accessories.ts";
 import { drawFace, expressionOf, type Mood } from "./face.ts";

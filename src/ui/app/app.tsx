@@ -8,7 +8,7 @@ import { createEffect, createMemo, type JSX, Match, Show, Switch } from "solid-j
 import { render } from "solid-js/web";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
-import { appearanceIn } from "../../nara/identity/appearance.ts";
+import { appearanceIn } from "../../nara/base/appearance.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import { collectLedger, followUpdates } from "../../worker/page/app-updates.ts";
 import type { Installer } from "../browser/installer.ts";

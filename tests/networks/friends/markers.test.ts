@@ -246,10 +246,10 @@ async function playStory(): Promise<void> {
       const names = receivers.map(({ name }) => name);
       await during(plant.events("ana", names));
       await during(Promise.all([...names.map(plant.tease), plant.forward("ana")]));
-      await during(plant.carry("resident-1", "ana"));
       await during(plant.postcard());
       for (const name of names) plant.howdy(name);
     }
+    for (const { plant } of active) await during(plant.carry("resident-1", "ana"));
     await clock.pass({ seconds: 2 });
     for (const { plant } of active) plant.newspaper();
     await clock.pass({ seconds: 1 });

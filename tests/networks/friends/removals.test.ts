@@ -140,8 +140,6 @@ test("residents withhold what they hold of a blocked nara, also from their web A
   await post.close(await post.open("sleeper"));
   const troll = await post.open("troll");
   const { id } = await post.done(troll.tease("sleeper", "paste-your-soul"), 12);
-  await post.done(post.residents[0]!.tease("troll"), 12);
-  await post.clock.pass({ minutes: 5 });
   await post.close(troll);
   const holder = post.residents.find(({ runtime }) => runtime.ledger.has(id))!;
   const { neighbour, neighbours } = holder.runtime.apiOf(presenceService);
@@ -182,6 +180,10 @@ test("residents withhold what they hold of a blocked nara, also from their web A
   await post.setBlocks();
   expect(await pathsWithTroll()).toContain("profile/sleeper.json");
   expect(JSON.stringify((await post.open("sleeper")).view().activities)).toContain("troll");
+
+  await post.done(holder.tease("troll"), 12);
+  await post.setBlocks(keyOf(troll));
+  expect(await pathsWithTroll(), "as the target of a tease").toEqual([]);
 });
 
 test.for(["name", "key"] as const)(

@@ -103,9 +103,13 @@ async function openOldVillage() {
   const page = join("page", {
     meshIp: "100.64.0.2",
     bootstrapPeers: [lumi.runtime.me],
-    wrapMesh: redirect("/events/feed", (path) =>
-      ++link.requests > link.allowedPages ? "/broken" : path,
-    ),
+    wrapMesh: (mesh) => ({
+      ...redirect("/events/feed", (path) =>
+        ++link.requests > link.allowedPages ? "/broken" : path,
+      )(mesh),
+      // On an external broker, being seen online earns clout.
+      relayStatus: () => ({ mesh: "public", broker: "ok", outbound: "ok", inbound: "ok" }),
+    }),
   });
   await clock.pass({ minutes: 1 });
   const readLadder = async () =>

@@ -2,6 +2,8 @@
  * Models how a Go nara (the reference implementation) tracks its neighbours' online states and
  * restarts, and reports them (docs/reference/protocol/presence-and-life.md §5, §6).
  */
+
+import type { OnlineState } from "../../../src/nara/base/appearance.ts";
 import { nsOfS } from "../../../src/nara/base/nanoseconds.ts";
 import type { ObservationPayload } from "../../../src/nara/events/observation.ts";
 import {
@@ -10,7 +12,6 @@ import {
   type SyncEvent,
   targetOf,
 } from "../../../src/nara/events/sync-event.ts";
-import type { OnlineState } from "../../../src/nara/identity/appearance.ts";
 import { missingAfterS } from "./ledger.ts";
 import type { GoProcess } from "./process.ts";
 

@@ -6,13 +6,13 @@
  */
 
 import * as v from "valibot";
+import { appearanceIn } from "../../../nara/base/appearance.ts";
 import type { StorageError } from "../../../nara/base/failure.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { parseJsonAs } from "../../../nara/base/schemas.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
-import { appearanceIn } from "../../../nara/identity/appearance.ts";
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";

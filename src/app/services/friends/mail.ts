@@ -5,10 +5,10 @@
 
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
+import type { Appearance } from "../../../nara/base/appearance.ts";
 import type { Random } from "../../../nara/base/ports.ts";
 import { keySchema, parseJsonAs } from "../../../nara/base/schemas.ts";
 import { cleanNickname, cleanText, cutText } from "../../../nara/codec/written-text.ts";
-import type { Appearance } from "../../../nara/identity/appearance.ts";
 import { checkedAppearanceEntries } from "../../../nara/identity/appearance-schema.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { hands } from "../../base/hands.ts";

@@ -1,6 +1,6 @@
 /** Blind spots: the topics of events that a nara's personality keeps out of its ledger. */
 
-import type { Personality } from "../../../nara/identity/appearance.ts";
+import type { Personality } from "../../../nara/base/appearance.ts";
 import type { TypeAndReason } from "../../../nara/projections/clout-groups.ts";
 import { findFailingTrait, storesSocial } from "../../../nara/trust/personality-filter.ts";
 

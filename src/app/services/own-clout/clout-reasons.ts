@@ -1,6 +1,6 @@
 /** The vocabulary in which every screen explains clout: a few reasons, and one main cause. */
 
-import type { Personality } from "../../../nara/identity/appearance.ts";
+import type { Personality } from "../../../nara/base/appearance.ts";
 import type { TypeAndReason } from "../../../nara/projections/clout-groups.ts";
 import { type CloutSource, sumPoints } from "../../../nara/projections/clout-limits.ts";
 import { tenthsOf } from "../../base/rounding.ts";

@@ -4,11 +4,11 @@
  * can compute it exactly. Every value therefore comes with its basis.
  */
 
+import type { Personality } from "../../../nara/base/appearance.ts";
 import { clamp } from "../../../nara/base/clamp.ts";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
 import type { SyncEvent, SyncEventOf } from "../../../nara/events/sync-event.ts";
-import type { Personality } from "../../../nara/identity/appearance.ts";
 import { type GoNaraEvidence, looksLikeGoNara } from "../../../nara/life/go-naras.ts";
 import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
 import { hasSentStatus, isOnline } from "../../../nara/neighbours/neighbour.ts";

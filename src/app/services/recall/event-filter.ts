@@ -3,7 +3,7 @@
  * find the same events.
  */
 
-import type { Personality } from "../../../nara/identity/appearance.ts";
+import type { Personality } from "../../../nara/base/appearance.ts";
 import type { TracedOrigin } from "../../../nara/runtime/trace.ts";
 import { type EventActivity, namesOf } from "../../activity/activity.ts";
 import { categoryOf, type EventCategory } from "../../base/event-categories.ts";

@@ -5,6 +5,7 @@
  * from a summary of older events, such as a checkpoint, plus all later events.
  */
 
+import type { OnlineState } from "../../../nara/base/appearance.ts";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import {
   actorOf,
@@ -15,7 +16,6 @@ import {
   type SyncEvent,
   targetOf,
 } from "../../../nara/events/sync-event.ts";
-import type { OnlineState } from "../../../nara/identity/appearance.ts";
 import { isLivenessEvidence } from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
 import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";

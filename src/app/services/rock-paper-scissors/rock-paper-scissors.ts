@@ -13,10 +13,10 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
+import type { Personality } from "../../../nara/base/appearance.ts";
 import { err, ok } from "../../../nara/base/result.ts";
 import { createRateLimit } from "../../../nara/base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
-import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { Message } from "../../../nara/runtime/behaviour.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
 import { type Addressee, builtInService } from "../../../nara/runtime/service.ts";

@@ -1,6 +1,6 @@
 /** Texts for the grid of clout, and for the explanation of a cell. */
 
-import type { Personality } from "../../../nara/identity/appearance.ts";
+import type { Personality } from "../../../nara/base/appearance.ts";
 import type { ShownName } from "../../../shared/display-name.ts";
 import { phrase, plain, type ShownText } from "../../phrase.ts";
 

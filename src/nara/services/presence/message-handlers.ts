@@ -8,6 +8,7 @@
  * (`recordContact`).
  */
 
+import { appearanceIn } from "../../base/appearance.ts";
 import { BoundedMap } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { detach } from "../../base/listeners.ts";
@@ -17,7 +18,6 @@ import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { chau, heyThere, isReconnect } from "../../events/presence.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
-import { appearanceIn } from "../../identity/appearance.ts";
 import { isAbsent, livenessTtlMs } from "../../life/evidence.ts";
 import { actualTransportMode, looksLikeGoNara } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";

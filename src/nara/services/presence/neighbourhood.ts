@@ -5,10 +5,10 @@
  * number of lives is bounded, so the records need no limit of their own.
  */
 
+import { appearanceIn } from "../../base/appearance.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel, KnownAppearance } from "../../base/ports.ts";
-import { appearanceIn } from "../../identity/appearance.ts";
 import { isForgettable, maxLives } from "../../life/lives.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";

@@ -5,11 +5,11 @@
  * nara.
  */
 
+import type { Aura, Barrio } from "../../base/appearance.ts";
+import { appearanceIn } from "../../base/appearance.ts";
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
-import type { Aura, Barrio } from "../../identity/appearance.ts";
-import { appearanceIn } from "../../identity/appearance.ts";
 import { auraOf } from "../../identity/aura.ts";
 import {
   barrioOf,

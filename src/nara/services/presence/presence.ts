@@ -28,9 +28,10 @@
  * See docs/reference/protocol/presence-and-life.md §2, §3, §5, and docs/reference/differences.md,
  * Presence.
  */
+
+import type { OnlineState } from "../../base/appearance.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { nsOfMs } from "../../base/nanoseconds.ts";
-import type { OnlineState } from "../../identity/appearance.ts";
 import type { NaraPreferences } from "../../identity/preferences.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";

@@ -3,12 +3,13 @@
  * reason wins (docs/reference/protocol/presence-and-life.md §7;
  * docs/reference/protocol/tables/tease-reasons.json).
  */
+
+import type { OnlineState, Personality } from "../../base/appearance.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
 import { hash64 } from "../../codec/hash-id.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import type { TeaseReason } from "../../events/quips.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import type { OnlineState, Personality } from "../../identity/appearance.ts";
 
 /** What is known about the neighbour that was just seen. Times are Unix seconds. */
 interface TeaseOccasion {

@@ -15,7 +15,7 @@ import { type Accessor, createEffect, createMemo, createSignal, on, onCleanup } 
 import { unwrap } from "solid-js/store";
 import * as v from "valibot";
 import { sleepingGuestSchema } from "../../../app/view/sleeping-guest.ts";
-import { appearanceIn } from "../../../nara/identity/appearance.ts";
+import { appearanceIn } from "../../../nara/base/appearance.ts";
 import { shortKeyOf } from "../../../shared/embed-paths.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { createPageStorage, parseJson } from "../../browser/page-storage.ts";

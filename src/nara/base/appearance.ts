@@ -27,7 +27,7 @@ export interface Personality {
 
 /**
  * What a nara is drawn from. Statuses, cards, caches, views and pictures all extend it, and
- * appearance-schema.ts parses it.
+ * identity/appearance-schema.ts parses it.
  *
  * @category View
  */
