@@ -5,12 +5,13 @@
  *
  *     node scripts/run.mjs scripts/contact-sheets.ts FOLDER
  */
+
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { characters } from "../src/app/base/characters.ts";
-import { auraOf } from "../src/nara/identity/aura.ts";
+import { appearanceOf } from "../src/nara/identity/aura.ts";
 import { personalityOf } from "../src/nara/identity/personality.ts";
 import { bindSoul, formatSoul } from "../src/nara/identity/soul.ts";
 import { trendEmojis } from "../src/nara/neighbours/status.ts";
@@ -51,7 +52,7 @@ function randomAppearance(): CreatureAppearance {
   const name = randomBytes(8).toString("hex");
   const soulText = formatSoul(bindSoul(randomBytes(32), name));
   const personality = personalityOf(soulText);
-  return { name, id: "", personality, aura: auraOf({ soulText, name, personality, uptimeS: 600 }) };
+  return { name, ...appearanceOf({ soulText, name, id: "", personality }, 600) };
 }
 
 async function drawSheet(

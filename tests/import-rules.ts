@@ -238,9 +238,9 @@ export const importRules: Rule[] = [
     [sources("tunnel/")],
   ),
   ...allowOnly(
-    "shared code uses only the nara's types",
+    "shared code uses only the nara's types and appearance",
     sources("shared/(?!display-name.ts)"),
-    [sources("shared/")],
+    [sources("shared/", "nara/base/appearance.ts")],
     [naraAndApp],
   ),
   ...allowOnly(

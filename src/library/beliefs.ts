@@ -130,7 +130,7 @@ export const beliefsService = builtInService({
           distance: distance && { rttMs: distance.rttMs, isEstimated: distance.isEstimated },
         };
       });
-      const aura = presence.own.aura();
+      const aura = presence.own.appearance().aura;
       return [
         { ...derivedBeliefs(nara.me.name), aura, coordinate, distance: undefined },
         ...others,

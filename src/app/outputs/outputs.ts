@@ -76,8 +76,12 @@ export const viewRules: OutputRules<View> = {
   me(me, judge) {
     const own = judge.authorOf({ key: me.publicKey });
     const texts = { name: verbatim, publicKey: verbatim, gemstone: verbatim, flair: verbatim };
-    const look = { id: verbatim, aura: verbatim, barrio: verbatim };
-    return admit(me, { ...texts, ...look, ...hatRules(me, own, judge) });
+    return admit(me, {
+      ...texts,
+      barrio: verbatim,
+      ...own.appearance,
+      ...hatRules(me, own, judge),
+    });
   },
   neighbours: each(admitNeighbour),
   knownResidents: each((resident, judge) => {

@@ -20,9 +20,7 @@ export const liveViewsService = builtInService({
 
     const meView = (): MeView => ({
       name: identity.name,
-      id: identity.id,
-      aura: own.aura(),
-      personality: identity.personality,
+      ...own.appearance(),
       flair: own.flair(),
       barrio: own.barrio(),
       trend: own.trend().name,

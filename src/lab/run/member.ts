@@ -3,7 +3,7 @@
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { MeshTransport } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
-import { auraOf } from "../../nara/identity/aura.ts";
+import { appearanceOf } from "../../nara/identity/aura.ts";
 import { memoryProfile } from "../../nara/identity/host.ts";
 import type { PeerRequest } from "../../nara/mesh/client.ts";
 import { meshUrl } from "../../nara/mesh/wire/protocol.ts";
@@ -47,8 +47,7 @@ export function createMember(name: CastName, deps: MemberDeps): CastMember {
   const { simulation, onSent, onEvent, onFailure } = deps;
   const { clock } = simulation;
   const identity = identityOf(name);
-  const { id, personality } = identity;
-  const appearance = { name, id, personality, aura: auraOf({ ...identity, uptimeS: 0 }) };
+  const appearance = { name, ...appearanceOf(identity) };
   let memory = { ...memoryProfile("medium"), maxEvents: deps.maxEvents };
   let readMemory = () => emptyMemory;
   let state: NaraTruth["state"] = "stopped";

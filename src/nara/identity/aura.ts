@@ -4,7 +4,7 @@
  * (docs/reference/protocol/identity.md §5).
  */
 
-import type { Aura, Personality } from "../base/appearance.ts";
+import type { Appearance, Aura, Personality } from "../base/appearance.ts";
 import { clamp } from "../base/clamp.ts";
 import { utf8 } from "../codec/utf8.ts";
 
@@ -275,3 +275,14 @@ function byte(linear: number): string {
     .toUpperCase()
     .padStart(2, "0");
 }
+
+/** Returns a nara's own appearance. Only its aura changes, with the uptime. */
+export const appearanceOf = (
+  {
+    soulText,
+    name,
+    id,
+    personality,
+  }: Readonly<Record<"soulText" | "name" | "id", string>> & { readonly personality: Personality },
+  uptimeS = 0,
+): Appearance => ({ id, aura: auraOf({ soulText, name, personality, uptimeS }), personality });

@@ -15,7 +15,7 @@ import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
-import { auraOf } from "../../nara/identity/aura.ts";
+import { appearanceOf } from "../../nara/identity/aura.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import type { HostState, NaraCopy, NaraPreview } from "../messaging/messages.ts";
@@ -218,10 +218,10 @@ export function createNaraRunner(
 }
 
 /** Derives a nara's name and look from its identity, without revealing its soul. */
-export function previewOf(identity: Identity): NaraPreview {
-  const { name, id, personality } = identity;
-  return { name, id, personality, aura: auraOf({ ...identity, uptimeS: 0 }) };
-}
+export const previewOf = (identity: Identity): NaraPreview => ({
+  name: identity.name,
+  ...appearanceOf(identity),
+});
 
 async function launch(
   context: RunnerContext,

@@ -87,7 +87,7 @@ export const dreamsService = builtInService({
     removals: removalsService,
   },
   setup(nara, { gate, presence, sync, userData, ports, removals }) {
-    const { me, personality } = nara;
+    const { me } = nara;
     const { server } = ports;
     /** The day of the current visit. */
     let visitDay: number | undefined;
@@ -129,7 +129,7 @@ export const dreamsService = builtInService({
         const friends = friendsByActivity(userData, gate);
         const dream = composeDream({
           publicKey: me.publicKey,
-          dreamer: { name: me.name, id: me.id, aura: presence.own.aura(), personality },
+          dreamer: { name: me.name, ...presence.own.appearance() },
           day,
           firstDay: firstDayUntil(day),
           earlierDreams,

@@ -26,16 +26,14 @@ export function createMailSender(
   context: ServiceContext,
   { presence, sync, userData, ports, hpke }: { readonly [Name in keyof Needs]: ApiOf<Needs[Name]> },
 ) {
-  const { me, personality, settings, keyPair, identity, crypto } = context;
+  const { me, settings, keyPair, identity, crypto } = context;
   const sealedBox = createSealedBox(keyPair, identity.soul.seed, crypto, hpke);
   const nara: FriendsContext = { ...context, ...ports, userData, sealedBox };
   const myCard = (): NaraCard => ({
     key: me.publicKey,
     name: me.name,
-    id: me.id,
-    personality,
     nickname: settings.preferences.nickname,
-    aura: presence.own.aura(),
+    ...presence.own.appearance(),
   });
   const conversations = indexConversations(userData);
   const mailbox = createMailbox(nara, sync, myCard);

@@ -5,12 +5,12 @@
  * nara.
  */
 
-import type { Aura, Barrio } from "../../base/appearance.ts";
-import { appearanceIn } from "../../base/appearance.ts";
+import type { Barrio } from "../../base/appearance.ts";
+import { type Appearance, appearanceIn } from "../../base/appearance.ts";
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
-import { auraOf } from "../../identity/aura.ts";
+import { appearanceOf } from "../../identity/aura.ts";
 import {
   barrioOf,
   type Cell,
@@ -99,7 +99,7 @@ export interface OwnState {
    */
   reduceBuzz(): void;
   /** Returns the aura that the neighbours know, so that its owner sees the same colours as they do. */
-  aura(): Aura;
+  appearance(): Appearance;
   /** Tints the aura by the current uptime. Call it only for a newspaper that goes out. */
   updateAura(): void;
   flair(): string;
@@ -160,14 +160,8 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   const barrios = createBarrioCache(clock, nara.projections.roundTrips);
   const ownBarrio = (): Barrio =>
     barrios.current()({ name: identity.name, coordinate: sources.coordinates() });
-  const currentAura = (): Aura =>
-    auraOf({
-      soulText: identity.soulText,
-      name: identity.name,
-      personality: identity.personality,
-      uptimeS: Math.max(0, announcedAtS - runStartS),
-    });
-  let aura = currentAura();
+  const currentAppearance = () => appearanceOf(identity, Math.max(0, announcedAtS - runStartS));
+  let appearance = currentAppearance();
   /**
    * Returns this nara's life, from which its flair gets the badges for the oldest and youngest
    * nara. If the start time of any online neighbour is unknown, ages cannot be compared, so the
@@ -243,9 +237,9 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       }));
       statusBuzz = publishedBuzz(buzzCount, statusBuzz, peers);
     },
-    aura: () => aura,
+    appearance: () => appearance,
     updateAura(): void {
-      aura = currentAura();
+      appearance = currentAppearance();
     },
     flair,
     trend: (): Trend => sources.trend(),
@@ -277,11 +271,9 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       buzz: statusBuzz,
       trend: sources.trend().name,
       trendEmoji: sources.trend().emoji,
-      personality: identity.personality,
-      aura,
+      ...appearance,
       version: wireVersion,
       publicKey: nara.me.publicKey,
-      id: identity.id,
       meshEnabled: mesh.announcedAddress() !== undefined,
       meshIp: mesh.announcedAddress() ?? "",
       coordinates: sources.coordinates(),
