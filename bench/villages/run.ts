@@ -28,11 +28,9 @@ import {
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
-import {
-  createEntertainers,
-  createWelcome,
-  startDailyLife,
-} from "../../src/server/residents/entertainers.ts";
+import { startDailyLife } from "../../src/server/residents/daily-life.ts";
+import { createEntertainers } from "../../src/server/residents/entertainers.ts";
+import { createWelcome } from "../../src/server/residents/welcome.ts";
 import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../../tests/support/app-network.ts";

@@ -6,7 +6,7 @@
 import type { Service } from "../nara/runtime/service.ts";
 import { browserPlatform } from "./browser-platform.ts";
 import { createNaraOn } from "./create-nara.ts";
-import type { Nara } from "./library-nara.ts";
+import type { Nara } from "./nara-controls.ts";
 import type { NaraOptions } from "./options.ts";
 
 /**
@@ -190,8 +190,8 @@ export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands, SentTease } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
 export type { DeliveryError, HistoryError, NaraError } from "./errors.ts";
-export type { Nara, NaraControls } from "./library-nara.ts";
 export type { NaraView } from "./library-view.ts";
+export type { Nara, NaraControls } from "./nara-controls.ts";
 export type {
   LetterEvent,
   NaraEvents,

@@ -20,13 +20,12 @@ import { invitationTtlMs } from "../app/services/friends/contacts.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
 import { gateService } from "../app/services/gate.ts";
 import { naraCacheService } from "../app/services/nara-cache.ts";
-import type { CloutMoment } from "../app/services/own-clout/clout-history.ts";
 import { removalsService } from "../app/services/removals.ts";
 import { basicServices, userDataServices } from "../app/services/service-list.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
 import { unreadableRecordsService } from "../app/services/user-data/unreadable-records.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
-import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
+import { watchTrace } from "../app/view/trace-view.ts";
 import type { PlazaView } from "../app/view/view.ts";
 import { viewServices } from "../app/view/viewable-nara.ts";
 import type { Failure } from "../nara/base/failure.ts";
@@ -40,8 +39,6 @@ import { type HostInfo, unknownHost } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { defaultPreferences } from "../nara/identity/preferences.ts";
 import { createNara } from "../nara/nara.ts";
-import type { EmitError } from "../nara/runtime/behaviour.ts";
-import type { EventReader } from "../nara/runtime/event-queries.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { provide } from "../nara/runtime/service.ts";
 import {
@@ -50,24 +47,18 @@ import {
   type ResultsOf,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
-import {
-  isServiceEventKind,
-  type ServiceEvent,
-  type ServiceEventKind,
-} from "../nara/runtime/stored-event.ts";
+import { isServiceEventKind } from "../nara/runtime/stored-event.ts";
 import type { IncompleteReason } from "../nara/services/history/completeness.ts";
 import { historyService } from "../nara/services/history/history.ts";
 import type { DeliveryResult } from "../nara/services/history/service-events.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
-import { admitBeliefs, beliefsService, type CloutExplanation } from "./beliefs.ts";
+import { admitBeliefs, beliefsService } from "./beliefs.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import {
   type BuiltInError,
-  type DeliveryError,
-  type HistoryError,
   historyError,
   notOffered,
   waitError,
@@ -76,170 +67,12 @@ import {
 } from "./errors.ts";
 import { handOver } from "./library-handover.ts";
 import { type NaraView, toLibraryPart } from "./library-view.ts";
-import {
-  englishJokeOf,
-  eventsService,
-  type Listener,
-  type NaraEvents,
-  type NaraListener,
-  type Subject,
-} from "./nara-events.ts";
-import {
-  codeIn,
-  type HistoryOptions,
-  type StartOptions,
-  validateHistoryOptions,
-  validateStartOptions,
-} from "./options.ts";
+import type { Nara, NaraControls } from "./nara-controls.ts";
+import { englishJokeOf, eventsService, type Listener, type Subject } from "./nara-events.ts";
+import { codeIn, validateHistoryOptions, validateStartOptions } from "./options.ts";
 import { PersistenceError } from "./persistence-error.ts";
 import { withLoginAdvice } from "./request-headers.ts";
 import { createViewSnapshots } from "./view-snapshots.ts";
-
-/**
- * A nara, as returned by {@link createNara}. It has the members of:
- *
- * - {@link NaraControls}: `start`, `stop`, `emit`, `events`, `follow`, `view`, `watch`, `on` and more
- * - {@link NaraCommands}: `invite`, `writeLetter`, `sendPostcard` and the other commands
- * - its custom services: each command is a method, and each view is a part of `view()`
- *
- * @typeParam Custom the union of the custom services, such as `typeof knocksService`
- * @category Nara
- */
-export type Nara<Custom extends Service = never> = NaraControls<NaraView & ViewsOf<Custom>> &
-  NaraCommands &
-  CommandsOf<Custom, { readonly message: string }>;
-
-/**
- * The lifecycle, events and state of a nara.
- *
- * @category Nara
- */
-export interface NaraControls<View = NaraView> extends EventReader {
-  /** The nara's unique name, such as `noisy-bear-189`. It can change during `start`. */
-  readonly name: string;
-  /** The public key in base64, by which friends address this nara. */
-  readonly key: string;
-  /** The secret key. Anyone who has it can act as this nara, and read its letters. */
-  readonly soul: string;
-  /**
-   * Connects to the network, and resolves when the nara's friends and letters are available.
-   * Neighbours follow within seconds, so wait for the `neighbour` event before you address them.
-   * From then on, the nara reconnects automatically. Idempotent until the nara is stopped.
-   *
-   * With `server`, the nara first takes the server's time. If the device's clock is wrong, its
-   * services are set up again, so emit events only after `start` has resolved.
-   *
-   * A soul runs in one place at a time. If it is started elsewhere, or another tab opens its
-   * `database`, this nara logs an error and stops, which ends the streams of `follow`.
-   *
-   * After a failure, you can call `start` again. Until then, the nara holds no sockets, timers or
-   * locks, and its commands fail with `stopped`. It keeps its soul, user data, listeners, watchers
-   * and streams, but its services are set up again. Only `stop` is final.
-   *
-   * @throws {@link ConnectionError} if the nara cannot connect
-   * @throws {@link PersistenceError} if the storage cannot be read
-   */
-  start(options?: StartOptions): Promise<void>;
-  /**
-   * Sends pending letters and events for a few seconds, says chau and disconnects. Afterwards, the nara
-   * no longer keeps the process alive. Idempotent.
-   *
-   * A nara whose soul is started somewhere else stops by itself, and keeps trying to hand its unsent
-   * letters and changes to the server. `stop` gives that ten more seconds, and logs an error if it fails.
-   */
-  stop(): Promise<void>;
-  /** Calls `stop`, for `await using`. */
-  [Symbol.asyncDispose](): Promise<void>;
-  /**
-   * Resolves when a resident has supplied the whole history, which takes about as long as the
-   * transfer. Without residents, the neighbours supply it, after about ten seconds. Until then,
-   * `events` and projections know only a part of the past. Each call asks for what is new.
-   *
-   * @throws `TypeError` if an option is invalid
-   */
-  waitForHistory(options?: HistoryOptions): Promise<Result<void, HistoryError>>;
-  /**
-   * Signs an event of a service's kind, stores it in this nara's ledger, and spreads it in the
-   * background. A service of this nara must list the kind in its `events`.
-   *
-   * @throws `TypeError` if `kind` is not a declaration from `storedEvent`
-   */
-  emit<Payload>(
-    kind: ServiceEventKind<Payload>,
-    payload: NoInfer<Payload>,
-  ): Result<ServiceEvent<Payload>, EmitError>;
-  /**
-   * Resolves when an event that `emit` has just returned is stored where the next reader finds it: by a
-   * resident, or on a network without residents, by any peer. Waits for half a minute at most.
-   *
-   * The event then survives this nara, and even a crash of a server that persists its residents.
-   */
-  waitForDelivery(event: ServiceEvent): Promise<Result<void, DeliveryError>>;
-  /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
-  explainClout(name: string): CloutExplanation;
-  /**
-   * Returns the clout that this nara has given the nara `name` over the last two weeks, oldest first:
-   * at the end of each day, after each deed, and now. It begins with the earliest remembered event.
-   */
-  cloutHistory(name: string): readonly CloutMoment[];
-  /**
-   * Returns the clout of every nara that had any at a time, highest first. It is replayed from the
-   * events that this nara remembers.
-   */
-  cloutAt(atMs: number): readonly { readonly name: string; readonly points: number }[];
-  /** Adds a listener. Add it before `start`, so that it misses no event. */
-  on<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
-  /**
-   * Adds a listener for each event of a service's kind that enters the ledger: new or old, and
-   * including this nara's own.
-   */
-  on<Payload>(
-    kind: ServiceEventKind<Payload>,
-    listener: (event: ServiceEvent<Payload>) => unknown,
-  ): this;
-  /** Adds a listener for the next event only. */
-  once<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
-  /** Adds a listener for the next event of a service's kind only. */
-  once<Payload>(
-    kind: ServiceEventKind<Payload>,
-    listener: (event: ServiceEvent<Payload>) => unknown,
-  ): this;
-  /** Removes a listener. */
-  off<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
-  /** Removes a listener for a service's kind. */
-  off<Payload>(
-    kind: ServiceEventKind<Payload>,
-    listener: (event: ServiceEvent<Payload>) => unknown,
-  ): this;
-  /**
-   * Returns a snapshot of the nara's state, as plain data. The snapshot and each of its parts remain
-   * the same object until their content changes, as React's `useSyncExternalStore` requires. All
-   * readers share them, so do not modify them.
-   *
-   * If a projection or a custom view has failed, reading its part throws its error.
-   */
-  view(): View;
-  /**
-   * Calls `listener` whenever one part of `view()` changes, but not for its current value.
-   *
-   * @param onError called instead with the error of a projection or a custom view that has failed.
-   *   The error is also logged. If the part recovers, `listener` is called again
-   * @returns a function that removes the listener
-   */
-  watch<Part extends keyof View>(
-    part: Part,
-    listener: (value: View[Part]) => unknown,
-    onError?: (error: unknown) => unknown,
-  ): Cancel;
-  /**
-   * Calls `listener`, at most ten times a second, with what the nara has sent, received, dropped,
-   * stored and forgotten. The trace contains public events, but never letters, notes or secrets. It
-   * is meant for observation: in a flood, the most frequent entries are omitted.
-   *
-   * @returns a function that removes the listener
-   */
-  trace(listener: (batch: TraceBatch) => unknown): Cancel;
-}
 
 export interface LibraryNaraDeps {
   readonly identity: Identity;

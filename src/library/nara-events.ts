@@ -8,7 +8,7 @@
 import * as v from "valibot";
 import { activityOf } from "../app/activity/event-activity.ts";
 import { admitEvent } from "../app/activity/shown-activity.ts";
-import { admitCard } from "../app/outputs/naras.ts";
+import { admitCard } from "../app/outputs/friends.ts";
 import { viewRules } from "../app/outputs/outputs.ts";
 import {
   findFriend,

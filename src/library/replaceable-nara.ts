@@ -7,7 +7,8 @@
 import type { Cancel } from "../nara/base/ports.ts";
 import { withCleanup } from "../nara/runtime/follow.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { asyncDispose, type Nara, type NaraControls } from "./library-nara.ts";
+import { asyncDispose } from "./library-nara.ts";
+import type { Nara, NaraControls } from "./nara-controls.ts";
 import type { Listener } from "./nara-events.ts";
 import { type StartOptions, validateStartOptions } from "./options.ts";
 

@@ -9,12 +9,12 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { factsOf } from "../../src/nara/events/event-facts.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import { postcardsService } from "../../src/nara/services/postcards/postcards.ts";
+import { startDailyLife } from "../../src/server/residents/daily-life.ts";
 import {
   createEntertainers,
-  createWelcome,
   type EntertainersDeps,
-  startDailyLife,
 } from "../../src/server/residents/entertainers.ts";
+import { createWelcome } from "../../src/server/residents/welcome.ts";
 import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "./app-network.ts";

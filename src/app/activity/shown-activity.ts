@@ -1,20 +1,14 @@
-/** Says who has written each text of an event, an activity or a postcard (gate/gate.ts). */
+/** Says who has written each text of an event or an activity (gate/gate.ts). */
 
 import { cleanText } from "../../nara/codec/written-text.ts";
 import type { EventFacts, Participants } from "../../nara/events/event-facts.ts";
 import { eventTypes } from "../../nara/events/event-facts.ts";
-import { stamps } from "../../nara/events/gestures.ts";
 import { hasQuips } from "../../nara/events/quips.ts";
 import { decodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { LedgerEvent } from "../../nara/runtime/event-queries.ts";
 import type { ServiceEvent } from "../../nara/runtime/stored-event.ts";
 import type { TracedOrigin } from "../../nara/runtime/trace.ts";
-import type {
-  CarriedPostcard,
-  CompletedPostcard,
-  PostcardHop,
-} from "../../nara/services/postcards/postcards-view.ts";
 import { type Author, nothing } from "../gate/author.ts";
 import type { Judge } from "../gate/gate.ts";
 import {
@@ -29,53 +23,16 @@ import {
 import { maskedName } from "../gate/standing.ts";
 import { shownTimeOf } from "../gate/visit-times.ts";
 import type { Activity, ActivityBase, EventActivity } from "./activity.ts";
+import { admitCarriedCard, admitOwnCard, knownStamp } from "./shown-postcards.ts";
 
 /** The sender chooses the id of an event until it is verified. */
 export const eventId: TextRule = (id) => (/^[\da-f]+$/.test(id) ? verbatim(id) : nothing);
-
-/** Only the next carrier signs a hop's stamp, so anybody may have written it. */
-export const knownStamp: TextRule = (stamp) =>
-  verbatim<string>(stamps.find((known) => known === stamp) ?? stamps[0]);
 
 export const mentionEach = (names: readonly string[], judge: Judge) =>
   admitEach(names, (name) => (name ? judge.mention(name) : nothing));
 
 export const admitOrigin = (origin: TracedOrigin, judge: Judge) =>
   admit(origin, { from: judge.mention });
-
-// ── Postcards ─────────────────────────────────────────────────────────────────────────────────
-
-const admitHops = (hops: readonly PostcardHop[], judge: Judge) =>
-  admitEach(hops, (hop) =>
-    admit(hop, { nara: judge.mention, stamp: knownStamp, signature: verbatim }),
-  );
-
-export const admitOwnCard = (card: CompletedPostcard, judge: Judge) =>
-  admit(card, { id: verbatim, message: verbatim, hops: (hops) => admitHops(hops, judge) });
-
-/** A resident's welcome has its addressee's name in its text. */
-export const welcomesUnnamed = (addressee: string | undefined, judge: Judge): boolean =>
-  addressee !== undefined && !judge.mayName(addressee);
-
-export function admitCarriedCard(card: CarriedPostcard, judge: Judge) {
-  const { from, message, addressee, answer } = card;
-  const signer = judge.authorOf(from);
-  const author = from.role === "author" ? signer : judge.unproven;
-  const { text } = author.visibility;
-  if (!signer.hasPlace || text === "removed" || welcomesUnnamed(addressee, judge)) return undefined;
-  // The user has read a card that has an answer.
-  const isFolded = text === "folded" && answer === undefined && message !== "";
-  return admit(isFolded ? { ...card, message: "", foldedMessage: message } : card, {
-    id: verbatim,
-    from: (it) => admit(it, { name: signer.name, key: verbatim }),
-    message: author.opened,
-    foldedMessage: author.opened,
-    addressee: author.text,
-    signedCard: verbatim,
-    answer: verbatim,
-    hops: (hops) => admitHops(hops, judge),
-  });
-}
 
 // ── Events ────────────────────────────────────────────────────────────────────────────────────
 

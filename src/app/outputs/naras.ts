@@ -1,7 +1,7 @@
-/** Says who has written each text in the descriptions of naras, and in the user's correspondence. */
+/** Says who has written each text in the descriptions of naras. */
 
 import { founderOf } from "../../nara/base/appearance.ts";
-import { knownStamp, welcomesUnnamed } from "../activity/shown-activity.ts";
+import { knownStamp, welcomesUnnamed } from "../activity/shown-postcards.ts";
 import { type Author, nothing } from "../gate/author.ts";
 import { toWholeDay } from "../gate/days.ts";
 import type { Judge } from "../gate/gate.ts";
@@ -10,16 +10,7 @@ import { admit, admitEach, type Rules, verbatim, withFields } from "../gate/show
 import type { Companion } from "../services/dreams/compose-dream.ts";
 import type { AlbumItem } from "../services/user-data/album.ts";
 import type { DreamPicture } from "../user-data/dream-picture.ts";
-import type {
-  ConversationEntry,
-  FriendMessageView,
-  FriendsView,
-  FriendView,
-  InvitationView,
-  NaraAppearance,
-  NaraCard,
-  NeighbourView,
-} from "../view/view.ts";
+import type { NaraAppearance, NeighbourView } from "../view/view.ts";
 
 /** Admits a record that has no text but the name of the nara that it is about. */
 export const admitNamed = <Named extends { readonly name: string }>(
@@ -111,74 +102,3 @@ export function admitAlbumItem(item: AlbumItem, judge: Judge) {
     marks: (marks) => admitEach(marks, admitMark),
   });
 }
-
-// ── Friends ───────────────────────────────────────────────────────────────────────────────────
-
-const cardRules = ({ appearance, name, nickname }: Author): Rules<NaraCard> => ({
-  ...appearance,
-  key: verbatim,
-  name,
-  nickname,
-});
-
-export const admitCard = (card: NaraCard, judge: Judge) =>
-  admit(card, cardRules(judge.correspondent(card)));
-
-/** The user has seen the inviter's name in the link. */
-export const invitationRules = (judge: Judge): Rules<InvitationView> => ({
-  code: verbatim,
-  from: (card) => admit(card, { ...cardRules(judge.correspondent(card)), name: verbatim }),
-});
-
-export const admitMessage = (message: FriendMessageView, judge: Judge) =>
-  admit(message, {
-    id: verbatim,
-    key: verbatim,
-    text: judge.correspondent(message).text,
-    dream: (dream) => admit(dream, dreamRules(judge)),
-  });
-
-export const admitMessages = (messages: readonly FriendMessageView[], judge: Judge) =>
-  admitEach(messages, (message) => admitListed(message, judge));
-
-const admitListed = (message: FriendMessageView, judge: Judge) =>
-  judge.correspondent(message).hasPlace ? admitMessage(message, judge) : undefined;
-
-/** A game has only ids. */
-export const admitEntries = (entries: readonly ConversationEntry[], judge: Judge) =>
-  admitEach(entries, (entry) =>
-    entry.type === "game" ? verbatim(entry) : admitListed(entry, judge),
-  );
-
-function admitFriend(friend: FriendView, judge: Judge) {
-  const author = judge.correspondent(friend);
-  if (!author.hasPlace) return undefined;
-  return admit(friend, {
-    ...cardRules(author),
-    hat: (hat) => admit(hat, hatRules(hat, author, judge)),
-    lastLetter: (letter) => admitMessage(letter, judge),
-    game: verbatim,
-    lastResult: verbatim,
-  });
-}
-
-export const admitFriends = (friends: FriendsView, judge: Judge) =>
-  admit(friends, {
-    all: (all) => admitEach(all, (friend) => admitFriend(friend, judge)),
-    invitations: verbatim,
-    requests: (all) =>
-      admitEach(all, (it) =>
-        judge.correspondent(it.from).hasPlace ? admit(it, invitationRules(judge)) : undefined,
-      ),
-    // The list of blocks is the only screen that may show a blocked nara.
-    blocked: (all) =>
-      admitEach(all, (block) =>
-        verbatim(
-          judge.ignoringBlock(block).visibility.showsNickname
-            ? block
-            : withFields(block, { card: undefined }),
-        ),
-      ),
-    news: (news) => admitMessages(news, judge),
-    pats: verbatim,
-  });

@@ -7,13 +7,13 @@ import { withTarget } from "../../nara/events/quips.ts";
 import { generateName } from "../../nara/identity/names.ts";
 import { withCarried } from "../../nara/services/postcards/postcards-view.ts";
 import { asScripted, newPostcard } from "../../nara/services/postcards/signature-chain.ts";
-import { admitCarriedCard } from "../activity/shown-activity.ts";
+import { admitCarriedCard } from "../activity/shown-postcards.ts";
 import { createGate } from "../gate/gate.ts";
 import { admit, verbatim } from "../gate/shown.ts";
 import { type StrangerPolicy, strangerPolicies, type Ties } from "../gate/standing.ts";
 import { absentNeighbour } from "../view/absent-neighbour.ts";
 import type { CarriedPostcard, NeighbourView } from "../view/view.ts";
-import { admitCard } from "./naras.ts";
+import { admitCard } from "./friends.ts";
 import { admitDelta, admitView, resultRules } from "./outputs.ts";
 
 const generated = generateName("stranger");

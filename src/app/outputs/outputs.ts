@@ -4,13 +4,8 @@
  */
 
 import type { CommandsOf, ResultsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
-import {
-  admitActivity,
-  admitCarriedCard,
-  admitEvent,
-  admitOwnCard,
-  mentionEach,
-} from "../activity/shown-activity.ts";
+import { admitActivity, admitEvent, mentionEach } from "../activity/shown-activity.ts";
+import { admitCarriedCard, admitOwnCard } from "../activity/shown-postcards.ts";
 import type { eventFilesService } from "../device/event-files.ts";
 import type { ownNameService } from "../device/own-name.ts";
 import type { pageCacheService } from "../device/page-cache.ts";
@@ -39,18 +34,14 @@ import {
   admitUptime,
 } from "./beliefs.ts";
 import {
-  admitAlbumItem,
   admitCard,
   admitEntries,
   admitFriends,
   admitMessage,
   admitMessages,
-  admitNamed,
-  admitNeighbour,
-  dreamRules,
-  hatRules,
   invitationRules,
-} from "./naras.ts";
+} from "./friends.ts";
+import { admitAlbumItem, admitNamed, admitNeighbour, dreamRules, hatRules } from "./naras.ts";
 
 /** The services that exist only in a browser, because they use its files or its database. */
 export type DeviceService =

@@ -21,7 +21,7 @@ export interface NaraGate extends Gate {
   onChange(listener: () => void): Cancel;
 }
 
-interface GateApi extends NaraGate {
+export interface GateApi extends NaraGate {
   /** Also hides when strangers came and went (gate/visit-times.ts). */
   readonly forPages: NaraGate;
   useContacts(contacts: Contacts): void;

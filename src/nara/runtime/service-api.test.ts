@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import { mergeDeltas, withDelta } from "../../app/view/view-parts.ts";
-import type { Nara } from "../../library/library-nara.ts";
+import type { Nara } from "../../library/nara-controls.ts";
 import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { err, ok, type Result } from "../base/result.ts";

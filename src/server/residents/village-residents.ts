@@ -43,7 +43,8 @@ import type { VillageAssignments } from "../villages/assignments.ts";
 import type { VillageId } from "../villages/village-id.ts";
 import type { VillageResidents } from "../villages/villages.ts";
 import type { AppearanceLookUps } from "./appearances.ts";
-import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
+import { startDailyLife } from "./daily-life.ts";
+import { createEntertainers } from "./entertainers.ts";
 import type { createEventFiles } from "./event-import-export.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { claimNeighbourNames } from "./neighbour-names.ts";
@@ -59,6 +60,7 @@ import {
 } from "./residents.ts";
 import { holdNamesOfAuthors } from "./signer-names.ts";
 import { soulsOfVillage } from "./souls.ts";
+import { createWelcome } from "./welcome.ts";
 
 export interface VillageResidentsDeps extends ServerContext {
   readonly options: Options;

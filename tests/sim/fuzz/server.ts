@@ -17,13 +17,11 @@ import { createNara, type Nara } from "../../../src/nara/nara.ts";
 import { createLastWills } from "../../../src/relay/plaza/last-wills.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
 import { createAppearanceLookUps } from "../../../src/server/residents/appearances.ts";
-import {
-  createEntertainers,
-  createWelcome,
-  startDailyLife,
-} from "../../../src/server/residents/entertainers.ts";
+import { startDailyLife } from "../../../src/server/residents/daily-life.ts";
+import { createEntertainers } from "../../../src/server/residents/entertainers.ts";
 import { openResidentState, scheduleWrites } from "../../../src/server/residents/persistence.ts";
 import { mintResidents } from "../../../src/server/residents/souls.ts";
+import { createWelcome } from "../../../src/server/residents/welcome.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import { openNameRows } from "../../../src/server/store/name-rows.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";

@@ -14,6 +14,7 @@
  */
 
 import { msOf } from "../../../nara/base/nanoseconds.ts";
+import type { CloutReplay, CloutTerms } from "../../../nara/projections/clout.ts";
 import type { SocialEvent } from "../../../nara/projections/clout-groups.ts";
 import { sumPoints } from "../../../nara/projections/clout-limits.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
@@ -29,7 +30,14 @@ export const maxChartDays = 14;
 
 const toSeconds = (atMs: number): number => Math.floor(atMs / 1000);
 
-export function createSeries(name: string, { lives, projections }: SeriesDeps) {
+export interface CloutSeries extends Pick<CloutReplay, "events"> {
+  termsAt(atMs: number, counts?: Counts, limitsAtMs?: number): CloutTerms;
+  pointsAt(atMs: number, counts?: Counts, limitsAtMs?: number): number;
+  /** Infinite if no event is remembered. */
+  readonly knownFromMs: number;
+}
+
+export function createSeries(name: string, { lives, projections }: SeriesDeps): CloutSeries {
   const replay = projections.clout.replayOf(name);
   const firstMs = replay.events.reduce((min, { tsNs }) => Math.min(min, msOf(tsNs)), Infinity);
   const isFromBirth = firstMs - lives.summaryOf(name).startMs < dayMs;
@@ -38,8 +46,7 @@ export function createSeries(name: string, { lives, projections }: SeriesDeps) {
   return {
     events: replay.events,
     termsAt,
-    pointsAt: (...args: Parameters<typeof termsAt>): number => sumPoints(termsAt(...args)),
-    /** Infinite if no event is remembered. */
+    pointsAt: (...args) => sumPoints(termsAt(...args)),
     knownFromMs: (toSeconds(firstMs) - Number(isFromBirth)) * 1000,
   };
 }
