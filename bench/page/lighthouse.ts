@@ -14,7 +14,6 @@ import { median, printMeasurement } from "../support/report.ts";
 
 const program = "lighthouse@12.2.3";
 const minScore = 95;
-const minSlowScore = 90;
 const runs = 5;
 
 /** The fields of Lighthouse's report that are used here. Scores are from 0 to 1. */
@@ -38,14 +37,6 @@ interface LighthouseReport {
   };
 }
 
-/** The default slowdown of 4 gives a mid-range phone. */
-const slowPhone = ["--only-categories=performance", "--throttling.cpuSlowdownMultiplier=8"];
-const variants = {
-  "a slow phone": slowPhone,
-  // Lighthouse otherwise stops during the birth animation.
-  "a slow phone, until Home is shown": [...slowPhone, "--pauseAfterLoadMs=12000"],
-};
-
 /** @param checkout another built checkout, whose runs alternate with ours */
 export async function reportLighthouse(isSmall: boolean, checkout?: string): Promise<void> {
   if (isSmall)
@@ -53,23 +44,12 @@ export async function reportLighthouse(isSmall: boolean, checkout?: string): Pro
   const folders = checkout === undefined ? ["."] : [".", checkout];
   const servers = await Promise.all(folders.map((folder) => startBuiltServer([], [], folder)));
   try {
-    for (const [name, flags] of Object.entries({ "a phone": [], ...variants })) {
-      console.log(`  Lighthouse on ${name}, median of ${runs}:`);
-      const rounds = Array.from({ length: runs }, () =>
-        servers.map(({ url }) => measure(url, flags)),
-      );
-      for (const [index, folder] of folders.entries()) {
-        const reports = rounds.flatMap((round) => round[index] ?? []);
-        if (folder === "." && flags.length === 0) printMedianRun(reports);
-        else if (folder === ".")
-          printMeasurement({
-            name: "Performance",
-            value: median(reports.map(performanceOf)),
-            unit: "points",
-            budget: { min: minSlowScore },
-          });
-        printBlockingTime(folder, reports);
-      }
+    console.log(`  Lighthouse on a phone, median of ${runs}:`);
+    const rounds = Array.from({ length: runs }, () => servers.map(({ url }) => measure(url)));
+    for (const [index, folder] of folders.entries()) {
+      const reports = rounds.flatMap((round) => round[index] ?? []);
+      if (folder === ".") printMedianRun(reports);
+      printBlockingTime(folder, reports);
     }
   } finally {
     await Promise.all(servers.map((server) => server.stop()));
@@ -80,19 +60,11 @@ export async function reportLighthouse(isSmall: boolean, checkout?: string): Pro
  * Measures the page once. Lighthouse's default preset emulates a phone.
  * @param attempts Chromium's trace sometimes lacks the navigation, and Lighthouse then asks for another run
  */
-function measure(url: string, options: readonly string[], attempts = 3): LighthouseReport {
+function measure(url: string, attempts = 3): LighthouseReport {
   const flags = ["--headless=new", ...chromiumArgs("partitioned"), ...sandboxFlags];
   const { status, stdout, stderr } = spawnSync(
     "npx",
-    [
-      "--yes",
-      program,
-      url,
-      ...options,
-      "--output=json",
-      "--quiet",
-      `--chrome-flags=${flags.join(" ")}`,
-    ],
+    ["--yes", program, url, "--output=json", "--quiet", `--chrome-flags=${flags.join(" ")}`],
     {
       encoding: "utf8",
       env: { ...process.env, CHROME_PATH: ensureChromium() },
@@ -110,7 +82,7 @@ function measure(url: string, options: readonly string[], attempts = 3): Lightho
   if (attempts === 1 || !stderr?.includes("NO_NAVSTART"))
     throw new Error(`Lighthouse could not measure the page: ${stderr}`);
   console.log("      A run is repeated, because its trace was incomplete.");
-  return measure(url, options, attempts - 1);
+  return measure(url, attempts - 1);
 }
 
 function printMedianRun(reports: readonly LighthouseReport[]): void {

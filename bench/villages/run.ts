@@ -8,7 +8,7 @@
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { ownCloutService } from "../../src/app/services/own-clout/own-clout.ts";
 import { nsOfMs, nsOfS } from "../../src/nara/base/nanoseconds.ts";
-import type { MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
+import type { MeshRequest } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { chauPayload, heyTherePayload, heyThereTopic } from "../../src/nara/events/presence.ts";
@@ -35,6 +35,13 @@ import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../../tests/support/app-network.ts";
 import { browserHost } from "../../tests/support/lively-village.ts";
+import {
+  bytesOf,
+  countMessages,
+  describeCounts,
+  kindOfTopic,
+  sumOf,
+} from "../../tests/support/message-counts.ts";
 import { seedOf } from "../../tests/support/network.ts";
 import { checkLogLine, checkWork } from "../support/checks.ts";
 import { measureVerificationS } from "../support/cpu-baseline.ts";
@@ -60,6 +67,11 @@ const phoneBudgets = { kb: 1200, verifications: 6000 };
 const earlierVisitors = 200;
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
+  for (const [occasion, { counts, roundTrips }] of Object.entries(await countMessages())) {
+    const { messages, kilobytes } = sumOf(counts);
+    const totals = `${messages} messages, ${Math.round(kilobytes)} KB, ${roundTrips} round trips`;
+    console.log(`  ${occasion}: ${totals}\n    ${describeCounts(counts)}`);
+  }
   // Pairs of [visitors, residents]. The first village of a server has seven residents.
   const villages = isSmall
     ? [[4, 3]]
@@ -324,16 +336,6 @@ function printBytes(
   const largest = [...kbByKind].sort(([, a], [, b]) => b - a).slice(0, 8);
   console.log(`    ${largest.map(([kind, kb]) => `${kind} ${Math.round(kb)}`).join(", ")}`);
 }
-
-const bytesOf = ({ headers, body }: MeshRequest | MeshResponse): number =>
-  [...headers].flat().join().length + body.length;
-
-/**
- * Returns the kind of message: "howdy" for `nara/plaza/howdy`, "newspaper" for
- * `nara/newspaper/alice`.
- */
-const kindOfTopic = (topic: string): string =>
-  topic.replace("nara/plaza/", "nara/").split("/")[1] ?? "";
 
 function kindOfRequest({ target, body }: MeshRequest): string {
   const [path = ""] = target.split("?");

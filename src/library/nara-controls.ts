@@ -12,12 +12,10 @@ import type { CommandsOf, ViewsOf } from "../nara/runtime/service-api.ts";
 import type { ServiceEvent, ServiceEventKind } from "../nara/runtime/stored-event.ts";
 import type { CloutExplanation } from "./beliefs.ts";
 import type { NaraCommands } from "./commands.ts";
-import { ConnectionError } from "./connection-error.ts";
 import type { DeliveryError, HistoryError } from "./errors.ts";
 import type { NaraView } from "./library-view.ts";
 import type { NaraEvents, NaraListener } from "./nara-events.ts";
 import type { HistoryOptions, StartOptions } from "./options.ts";
-import { PersistenceError } from "./persistence-error.ts";
 
 /**
  * A nara, as returned by {@link createNara}. It has the members of:

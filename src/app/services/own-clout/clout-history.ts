@@ -100,7 +100,7 @@ export function listCloutMoments(
 
     const topic = news.length > 0 ? "news" : "earlier";
     const rest: CloutDeed = { topic, target: undefined, change: before - faded };
-    const hasRest = index > 0 && tenthsOf(before) !== tenthsOf(faded);
+    const hasRest = index > 0 && tenthsOf(rest.change) !== 0;
     return [
       ...(hasRest ? [{ atMs: Math.max(previousMs, atMs - 1), points: before, deed: rest }] : []),
       { atMs, points, ...(own[0] && { deed: deedOf(own[0], points - before) }) },
