@@ -4,7 +4,7 @@ import { admitLedgerEvent } from "../app/activity/shown-activity.ts";
 import type { Judge } from "../app/gate/gate.ts";
 import type { Admitted } from "../app/gate/shown.ts";
 import { admitNamed } from "../app/outputs/naras.ts";
-import { resultRules } from "../app/outputs/outputs.ts";
+import { resultRules } from "../app/outputs/results.ts";
 import { listCloutMoments } from "../app/services/own-clout/clout-history.ts";
 import { createCloutReports } from "../app/services/own-clout/clout-reports.ts";
 import { listScoresAt } from "../app/services/own-clout/clout-series.ts";

@@ -13,7 +13,8 @@ import {
 import { hpke } from "../app/base/hpke.ts";
 import type { ServerApi } from "../app/base/server-api.ts";
 import { admitScores, admitTrace } from "../app/outputs/beliefs.ts";
-import { admitOutput, each, resultRules, viewRules } from "../app/outputs/outputs.ts";
+import { admitOutput, each, viewRules } from "../app/outputs/outputs.ts";
+import { resultRules } from "../app/outputs/results.ts";
 import { appearancesService } from "../app/services/appearances.ts";
 import { markEstablished } from "../app/services/established-name.ts";
 import { invitationTtlMs } from "../app/services/friends/contacts.ts";

@@ -14,7 +14,8 @@ import { type StrangerPolicy, strangerPolicies, type Ties } from "../gate/standi
 import { absentNeighbour } from "../view/absent-neighbour.ts";
 import type { CarriedPostcard, NeighbourView } from "../view/view.ts";
 import { admitCard } from "./friends.ts";
-import { admitDelta, admitView, resultRules } from "./outputs.ts";
+import { admitDelta, admitView } from "./outputs.ts";
+import { resultRules } from "./results.ts";
 
 const generated = generateName("stranger");
 const ties: Record<string, Ties> = {

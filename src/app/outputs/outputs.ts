@@ -1,10 +1,11 @@
 /**
  * The gate's rules for each part of the view and each result of a command. One that can hold a string
- * needs a rule here, or this file does not compile (gate/shown.ts).
+ * needs a rule here or in results.ts, or it does not compile (gate/shown.ts).
  */
 
 import type { CommandsOf, ResultsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
-import { admitActivity, admitEvent, mentionEach } from "../activity/shown-activity.ts";
+import type { ProtocolService } from "../../nara/services/service-list.ts";
+import { admitActivity, mentionEach } from "../activity/shown-activity.ts";
 import { admitCarriedCard, admitOwnCard } from "../activity/shown-postcards.ts";
 import type { eventFilesService } from "../device/event-files.ts";
 import type { ownNameService } from "../device/own-name.ts";
@@ -21,27 +22,12 @@ import {
   verbatim,
   withFields,
 } from "../gate/shown.ts";
-import type { ServiceCommands } from "../services/service-list.ts";
+import type { basicServices } from "../services/service-list.ts";
 import type { SleepingGuest } from "../view/sleeping-guest.ts";
 import type { NaraView, NaraViewDelta } from "../view/view-parts.ts";
-import {
-  admitBelief,
-  admitCheckpoint,
-  admitEvents,
-  admitExplainedEvent,
-  admitOpinion,
-  admitScores,
-  admitUptime,
-} from "./beliefs.ts";
-import {
-  admitCard,
-  admitEntries,
-  admitFriends,
-  admitMessage,
-  admitMessages,
-  invitationRules,
-} from "./friends.ts";
-import { admitAlbumItem, admitNamed, admitNeighbour, dreamRules, hatRules } from "./naras.ts";
+import { admitCheckpoint } from "./beliefs.ts";
+import { admitFriends } from "./friends.ts";
+import { admitNamed, admitNeighbour, dreamRules, hatRules } from "./naras.ts";
 
 /** The services that exist only in a browser, because they use its files or its database. */
 export type DeviceService =
@@ -50,10 +36,6 @@ export type DeviceService =
       typeof eventFilesService | typeof outboxService | typeof ownNameService | typeof visitsService
     >;
 type View = NaraView & ViewsOf<DeviceService>;
-type Results = ResultsOf<ServiceCommands & CommandsOf<DeviceService>> & {
-  readonly listSleepingGuests: SleepingGuest[];
-};
-
 /** The rules for all parts of a view, or for the results of all commands. */
 export type OutputRules<Outputs> = Rules<Outputs, [judge: Judge]>;
 
@@ -138,52 +120,17 @@ export const viewRules: OutputRules<View> = {
   ownName: verbatim,
 };
 
-const admitGrid: OutputRules<Results>["compareOpinions"] = (grid, judge) =>
-  admit(grid, {
-    subjects: (names) => mentionEach(names, judge),
-    rows: (rows) => admitEach(rows, (row) => admitNamed(row, judge, {})),
-  });
+export type GuestResults = ResultsOf<
+  CommandsOf<ProtocolService | (typeof basicServices)[number]>
+> & {
+  readonly listSleepingGuests: SleepingGuest[];
+};
 
-export const resultRules: OutputRules<Results> = {
+/** For the commands that every host has. results.ts has the others, which a guest does not download. */
+export const basicResultRules: OutputRules<GuestResults> = {
   tease: (tease, { mention }) =>
     admit(tease, { id: verbatim, actor: verbatim, target: mention, reason: verbatim }),
   play: (game, { mention }) => admit(game, { name: mention }),
-
-  listClout: admitScores,
-  replayClout: admitScores,
-  listCloutAt: each((past, judge) =>
-    admit(past, { scores: (scores) => admitScores(scores, judge) }),
-  ),
-  listCloutMoments: each((moment, { mention }) =>
-    admit(moment, { deed: (deed) => admit(deed, { target: mention }) }),
-  ),
-  listOpinionsOfMe: each((opinion, judge) => admitNamed(opinion, judge, {})),
-  recallOpinionsOfMe: each((opinion, judge) => admitNamed(opinion, judge, {})),
-  compareOpinions: admitGrid,
-  replayOpinions: (grid, judge) => admitGrid(grid, judge),
-  explainOpinion: admitOpinion,
-  replayOpinion: admitOpinion,
-
-  recallEvents: (page, judge) =>
-    admit(page, {
-      entries: (all) => admitEach(all, (it) => admitEvent(it, judge, {})),
-      cursor: verbatim,
-    }),
-  explainEvent: (event, judge) => admitExplainedEvent(event, judge) ?? null,
-  explainBeliefs: each(admitBelief),
-  describeUptime: admitUptime,
-  describeLife: (life, judge) =>
-    admit(life, {
-      bestFriends: (partners) =>
-        admit(partners, {
-          from: (it) => admitNamed(it, judge, {}),
-          to: (it) => admitNamed(it, judge, {}),
-        }),
-      teases: (teases) => admitEvents(teases, judge),
-      scores: (scores) => admitScores(scores, judge),
-    }),
-  listCheckpoints: each(admitCheckpoint),
-  listDistances: each((distance, judge) => admitNamed(distance, judge, {})),
   listSleepingGuests: each((guest, judge) => {
     const { lastSeenAtMs } = guest;
     const timed = withFields(guest, {
@@ -191,32 +138,11 @@ export const resultRules: OutputRules<Results> = {
     });
     return admitNamed(timed, judge, judge.authorOf(guest).appearance);
   }),
-
-  writeLetter: admitMessage,
-  sendDream: admitMessage,
-  greetFriend: admitMessage,
-  playWithFriend: admitMessage,
-  historyWith: admitMessages,
-  conversationWith: (conversation, judge) =>
-    admit(conversation, { entries: (all) => admitEntries(all, judge) }),
-  inspectInvitation: (invitation, judge) => admit(invitation, invitationRules(judge)),
-  acceptInvitation: admitCard,
-  listDreams: each((dream, judge) => admit(dream, dreamRules(judge))),
-  listAlbumItems: each(admitAlbumItem),
-  // Evidence belongs to the list of blocks, the only screen that may show a blocked nara.
-  listEvidence: verbatim,
-
-  // These have only the user's text, ids and secrets, or are exports.
-  readNote: verbatim,
+  listCheckpoints: each(admitCheckpoint),
   wave: verbatim,
   sendPostcard: verbatim,
   answerPostcard: verbatim,
-  invite: verbatim,
-  addLinkKey: verbatim,
-  addPasskey: verbatim,
-  addCookieKey: verbatim,
-  readLastVisit: verbatim,
-  exportUserData: verbatim,
+  readNote: verbatim,
 };
 
 /** Admits one part of a view, or one result. A name without a rule has no text. */

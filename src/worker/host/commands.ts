@@ -42,8 +42,6 @@ export type CommandName = keyof Commands;
 export type CommandInputs = { readonly [Name in CommandName]: Parameters<Commands[Name]> };
 /** The value that each command returns on success. */
 export type CommandResults = ResultsOf<Commands>;
-/** The results that come from the nara's services. */
-export type NaraResults = ResultsOf<ServiceCommands & DeviceCommands>;
 /** The failures of all commands. */
 export type CommandErrors = ErrorsOf<Commands>;
 

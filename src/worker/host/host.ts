@@ -19,8 +19,6 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
-import { admitTrace } from "../../app/outputs/beliefs.ts";
-import { admitDelta, admitOutput, admitView, resultRules } from "../../app/outputs/outputs.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
@@ -38,7 +36,6 @@ import {
   type ToHost,
 } from "../messaging/messages.ts";
 import type { CapabilityTracker } from "../storage/capability-tracker.ts";
-import type { NaraResults } from "./commands.ts";
 import type { HostRuntime } from "./host-runtime.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
@@ -159,7 +156,7 @@ export function createHost(deps: HostDeps): Host {
   const admittedState = (): HostState => {
     const [state, nara] = [runner.state(), runner.nara()];
     if (state.status !== "running" || !nara.ok) return state;
-    return { ...state, view: admitView(state.view, nara.value.gate.open()) };
+    return { ...state, view: nara.value.gate.admitView(state.view) };
   };
 
   const sendState = (page: ConnectedPage): void => {
@@ -195,7 +192,7 @@ export function createHost(deps: HostDeps): Host {
   const runner = createNaraRunner(runnerDeps, {
     onDelta: (delta, { gate }) => {
       if (pages.size === 0) return;
-      pendingDeltas.push(admitDelta(delta, gate.open()));
+      pendingDeltas.push(gate.admitDelta(delta));
       cancelFrame ??= clock.after(frameMs, sendFrame);
     },
     onState() {
@@ -321,7 +318,7 @@ export function createHost(deps: HostDeps): Host {
       // The host's own commands concern only the user's naras.
       const admitted =
         result.ok && nara.ok && nara.value.commands.has(name)
-          ? ok(admitOutput<NaraResults>(resultRules, name, result.value, nara.value.gate.open()))
+          ? ok(nara.value.gate.admitResult(name, result.value))
           : result;
       page.port.post({ type: "result", id, result: admitted });
     } catch (error) {
@@ -378,7 +375,7 @@ function createTraceFeed(runner: Pick<NaraRunner, "nara">) {
     stopTracing?.();
     traced = nara;
     stopTracing = nara?.watchTrace((entries) => {
-      const batch = admitTrace(entries, nara.gate.open());
+      const batch = nara.gate.admitTrace(entries);
       for (const page of subscribers) page.post({ type: "trace", batch });
     });
   };

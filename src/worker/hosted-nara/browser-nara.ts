@@ -23,8 +23,9 @@ import { ownNameService } from "../../app/device/own-name.ts";
 import { pageCacheService } from "../../app/device/page-cache.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
-import { gateService } from "../../app/services/gate.ts";
+import { resultRules } from "../../app/outputs/results.ts";
 import { naraCacheService } from "../../app/services/nara-cache.ts";
+import type { ServiceCommands } from "../../app/services/service-list.ts";
 import { checkDevice, deviceSyncService } from "../../app/services/user-data/device-sync.ts";
 import { createUserData, userDataService } from "../../app/user-data/user-data.ts";
 import { pageNeighboursService } from "../../app/view/page-neighbours.ts";
@@ -37,13 +38,15 @@ import { villageRulesOf } from "../../nara/base/village-kinds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import type { ResultsOf } from "../../nara/runtime/service-api.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 import { keepUnreadableValues } from "../storage/unreadable-values.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
-import type { HostedNara, NaraFactory, StartSettings } from "./hosted-nara.ts";
+import type { DeviceCommands, HostedNara, NaraFactory, StartSettings } from "./hosted-nara.ts";
+import { pageGateOf } from "./page-gate.ts";
 import { websiteVillageService } from "./website-village.ts";
 
 const maxWaitForChauMs = 3000;
@@ -168,7 +171,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
               .load()
               .then(nara.runtime.apiOf(userDataService).load),
         },
-        gate: nara.runtime.apiOf(gateService).forPages,
+        gate: pageGateOf<ResultsOf<ServiceCommands & DeviceCommands>>(nara.runtime, resultRules),
         watchTrace: (listener) => watchTrace(nara, shared.clock, listener),
         setPublicWebApi,
         canReachPeers,

@@ -11,7 +11,7 @@ import { provideAppPorts } from "../../app/base/app-ports.ts";
 import { transientGuestService } from "../../app/base/transient-guest.ts";
 import { arrivalService } from "../../app/device/arrival.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
-import { gateService } from "../../app/services/gate.ts";
+import { basicResultRules, type GuestResults } from "../../app/outputs/outputs.ts";
 import { basicServices } from "../../app/services/service-list.ts";
 import { createViewableNara } from "../../app/view/viewable-nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
@@ -20,6 +20,7 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import { service } from "../../nara/runtime/service.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import type { NaraFactory, PageView } from "./hosted-nara.ts";
+import { pageGateOf } from "./page-gate.ts";
 import { websiteVillageService } from "./website-village.ts";
 
 const withoutUserData = async () => err({ code: "unexpected", detail: "a guest has no user data" });
@@ -82,7 +83,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         unsubscribePush: withoutUserData,
         exportUserData: withoutUserData,
         importUserData: withoutUserData,
-        gate: nara.runtime.apiOf(gateService).forPages,
+        gate: pageGateOf<GuestResults>(nara.runtime, basicResultRules),
         canReachPeers: () => canReachPeers(nara),
         watchTrace: () => () => {},
         setPublicWebApi() {},

@@ -14,7 +14,7 @@ import type { DeviceService as AppDeviceService } from "../../app/outputs/output
 import type { NaraGate } from "../../app/services/gate.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
-import type { BaseView, NaraView } from "../../app/view/view-parts.ts";
+import type { BaseView, NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
@@ -40,11 +40,19 @@ type MethodsUsedByHost =
   | ("setMemory" | "setTransport")
   | ("exportEvents" | "importEvents" | "exportUserData" | "importUserData");
 
+/** Returns what a page may see of each output of a nara (app/gate/gate.ts). */
+export interface PageGate extends Pick<NaraGate, "onChange"> {
+  admitView(view: HostedView): HostedView;
+  admitDelta(delta: NaraViewDelta): NaraViewDelta;
+  admitTrace(batch: TraceBatch): TraceBatch;
+  admitResult(command: string, result: unknown): unknown;
+}
+
 export interface HostedNara extends Pick<AppNara<DeviceService>, MethodsUsedByHost> {
   view(): HostedView;
   readonly commands: AppNara["runtime"]["commands"];
   readonly userData: Pick<UserData, "load">;
-  readonly gate: NaraGate;
+  readonly gate: PageGate;
   watchTrace(listener: (batch: TraceBatch) => void): Cancel;
   /** Enables or disables the public web API. */
   setPublicWebApi(isPublic: boolean): void;

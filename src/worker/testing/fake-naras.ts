@@ -7,7 +7,6 @@ import * as v from "valibot";
 import { type Hand, hands } from "../../app/base/hands.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import { createEventFiles, type EventFilesDeps } from "../../app/device/event-files.ts";
-import { createGate } from "../../app/gate/gate.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../app/view/view-parts.ts";
 import { createListeners, type Listeners } from "../../nara/base/listeners.ts";
@@ -143,9 +142,10 @@ function createFakeNara(
       return () => listeners.delete(listener);
     },
     gate: {
-      ...createGate({ policy: () => "shown", tiesOf: () => ({}) }),
-      standingOf: () => "stranger",
-      validateRecipient: () => undefined,
+      admitView: (shown) => shown,
+      admitDelta: (delta) => delta,
+      admitTrace: (batch) => batch,
+      admitResult: (_, result) => result,
       onChange: () => () => {},
     },
     syncNow: async () => ok(void calls.push("sync")),
