@@ -6,8 +6,10 @@ import type { ApiMethod, ServerApi } from "../../../src/app/base/server-api.ts";
 import { admitView } from "../../../src/app/outputs/outputs.ts";
 import { gateService } from "../../../src/app/services/gate.ts";
 import { naraCacheService } from "../../../src/app/services/nara-cache.ts";
+import { albumService } from "../../../src/app/services/user-data/album.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
 import { userDataService } from "../../../src/app/user-data/user-data.ts";
+import { unknownAppearance } from "../../../src/nara/base/appearance.ts";
 import { createListeners } from "../../../src/nara/base/listeners.ts";
 import { err } from "../../../src/nara/base/result.ts";
 import { namesIn } from "../../../src/nara/events/sync-event.ts";
@@ -308,4 +310,20 @@ test("a failed request changes nothing and is retried, and only a known nara's c
 
   await post.setBlocks("troll", ...Array.from({ length: 300 }, (_, index) => `name-${index}`));
   expect(removalOf(ana, troll)).toBe("blocked");
+});
+
+test("the album leaves out the games and stamps of a blocked nara while the block lasts", async () => {
+  const post = await startNetwork();
+  const [ana, troll] = [await post.open("ana"), await post.open("troll")];
+  const mark = { nara: "troll", aura: unknownAppearance.aura, stamp: "🌸", atMs: 1, signature: "" };
+  const items = (["game", "postcard", "stamp"] as const).map((kind) => {
+    const nara = { name: "ana", ...unknownAppearance };
+    return { id: kind, kind, nara, atMs: 1, sentAtMs: 0, text: "", marks: [mark] };
+  });
+  await post.done(ana.runtime.apiOf(albumService).add(() => items));
+  for (const isBlocked of [true, false]) {
+    await post.done(ana.block(keyOf(troll), "troll", isBlocked));
+    const kinds = (await post.done(ana.listAlbumItems())).map(({ kind }) => kind);
+    expect(kinds).toEqual(isBlocked ? ["postcard"] : ["game", "postcard", "stamp"]);
+  }
 });
