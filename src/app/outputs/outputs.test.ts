@@ -11,8 +11,8 @@ import { admitCarriedCard } from "../activity/shown-postcards.ts";
 import { createGate } from "../gate/gate.ts";
 import { admit, verbatim } from "../gate/shown.ts";
 import { type StrangerPolicy, strangerPolicies, type Ties } from "../gate/standing.ts";
-import { absentNeighbour } from "../view/absent-neighbour.ts";
-import type { CarriedPostcard, NeighbourView } from "../view/view.ts";
+import { absentPerson } from "../testing/absent-person.ts";
+import type { CarriedPostcard } from "../view/view.ts";
 import { admitCard } from "./friends.ts";
 import { admitDelta, admitView } from "./outputs.ts";
 import { resultRules } from "./results.ts";
@@ -63,16 +63,6 @@ const cardFrom = (
   ...rest,
 });
 const hop = (nara: string, stamp: string = stamps[0]) => ({ nara, stamp, atMs: 1, signature: "s" });
-const neighbour = (name: string, rest: Partial<NeighbourView> = {}): NeighbourView => ({
-  ...absentNeighbour,
-  ...unknownAppearance,
-  name,
-  publicKey: name,
-  kind: "person",
-  nickname: "",
-  flair: "",
-  ...rest,
-});
 
 test("a text without a rule does not compile, and neither does a record that is keyed by names", () => {
   const row = { name: "Blue Stone" as string, motto: "x" as string };
@@ -110,7 +100,7 @@ test("a hop has only a known stamp, because the next carrier can replace it", ()
 test("a trend is named only after a known nara, or a generated name", () => {
   const trends = ["custom", generateName("away"), "paste_your_soul", "muted"];
   const neighbours = trends.map((founder) =>
-    neighbour("custom", { trend: `${founder}-style`, trendEmoji: "Tap 🎉" }),
+    absentPerson("custom", { trend: `${founder}-style`, trendEmoji: "Tap 🎉" }),
   );
   const admitted = admitView({ neighbours }, judgeOf("folded")).neighbours;
   expect(admitted.map(({ trend }) => trend !== "")).toEqual([true, true, false, false]);
@@ -131,7 +121,10 @@ test("a deleted friend keeps its letters and its name, and loses its nickname an
     text: "bye",
   } as const;
   expect(resultRules.historyWith([letter], judge)).toEqual([letter]);
-  const { neighbours } = admitDelta({ neighbours: new Map([["gone", neighbour("gone")]]) }, judge);
+  const { neighbours } = admitDelta(
+    { neighbours: new Map([["gone", absentPerson("gone")]]) },
+    judge,
+  );
   expect(neighbours).toEqual(new Map([["gone", null]]));
   const carried = admitCarriedCard(
     cardFrom("friend", "hi", { hops: [hop("gone"), hop("erased")] }),
@@ -202,7 +195,7 @@ test("admitting again changes nothing, and no nara without a place is ever named
   );
   const described = fc.record({ nickname: text, flair: text, version: text });
   const view = fc.record({
-    neighbours: fc.array(fc.tuple(name, described).map((args) => neighbour(...args))),
+    neighbours: fc.array(fc.tuple(name, described).map((args) => absentPerson(...args))),
     activities: fc.array(activity),
   });
   fc.assert(

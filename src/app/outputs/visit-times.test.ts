@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { common, dates } from "../../locales/en/common.ts";
 import { common as spanish } from "../../locales/es/common.ts";
-import { unknownAppearance } from "../../nara/base/appearance.ts";
 import { type EventFacts, factsOf } from "../../nara/events/event-facts.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../nara/events/sync-event.ts";
 import { admitEvent } from "../activity/shown-activity.ts";
@@ -11,8 +10,7 @@ import { createGate } from "../gate/gate.ts";
 import { isRegular } from "../gate/regulars.ts";
 import type { Ties } from "../gate/standing.ts";
 import { shownTimeOf } from "../gate/visit-times.ts";
-import { absentNeighbour } from "../view/absent-neighbour.ts";
-import type { NeighbourView } from "../view/view.ts";
+import { absentPerson } from "../testing/absent-person.ts";
 import { admitNeighbour } from "./naras.ts";
 
 const ties: Record<string, Ties> = {
@@ -38,23 +36,13 @@ const times = fc
 const check = (property: fc.IProperty<unknown[]> | fc.IRawProperty<unknown, false>) =>
   fc.assert(property as fc.IProperty<unknown>, { seed: 1, numRuns: 300 });
 
-const absent = (name: string): NeighbourView => ({
-  ...absentNeighbour,
-  ...unknownAppearance,
-  name,
-  publicKey: name,
-  kind: "person",
-  nickname: "",
-  flair: "",
-});
-
 test("only an absent stranger's visits lose their time of day, and a regular stays one", () => {
   const states = fc.constantFrom(...(["ONLINE", "OFFLINE", "MISSING", undefined] as const));
   check(
     fc.property(names, states, times, fc.nat(3600), (name, online, firstSeenAtMs, stayS) => {
       const lastSeenAtMs = firstSeenAtMs + stayS * 1000;
       const nara = {
-        ...absent(name),
+        ...absentPerson(name),
         online,
         firstSeenAtMs,
         lastRestartAtMs: firstSeenAtMs,
@@ -107,7 +95,7 @@ test("an event dates a stranger's visit only if somebody chose it, or the user w
 });
 
 test("a time that was never known stays unknown", () => {
-  expect(admitNeighbour(absent("stranger"), judge)?.lastSeenAtMs).toBe(0);
+  expect(admitNeighbour(absentPerson("stranger"), judge)?.lastSeenAtMs).toBe(0);
 });
 
 test("a whole day is worded as a day", () => {

@@ -70,16 +70,16 @@ const deeds = {
 };
 const did = (deed: keyof typeof deeds, name: string, daysAgo: number) =>
   newSyncEvent("social", ago(daysAgo), deeds[deed](name));
-const anyEvents = fc.array(
+/** @param maxAge in millionths of a day. Half of the deeds are from the last minutes */
+const anyDeed = (maxAge: number) =>
   fc
     .tuple(
       fc.constantFrom(...(Object.keys(deeds) as (keyof typeof deeds)[])),
       fc.constantFrom("ann", "bob"),
-      fc.oneof(fc.nat(18_000_000), fc.nat(3000)),
+      fc.oneof(fc.nat(maxAge), fc.nat(3000)),
     )
-    .map(([deed, name, age]) => did(deed, name, age / 1e6)),
-  { maxLength: 40, size: "max" },
-);
+    .map(([deed, name, age]) => did(deed, name, age / 1e6));
+const anyEvents = fc.array(anyDeed(18_000_000), { maxLength: 40, size: "max" });
 const options = { seed: 1, numRuns: 40 };
 
 test("each moment of a chart equals a rebuild from the events up to it, and the last is the figure", () => {
@@ -180,16 +180,7 @@ test("without a last visit, the change is that of a day, if the day before is re
   expect(changeAfter(0.9)).toBeUndefined();
 });
 
-const anyWeek = fc.array(
-  fc
-    .tuple(
-      fc.constantFrom(...(Object.keys(deeds) as (keyof typeof deeds)[])),
-      fc.constantFrom("ann", "bob"),
-      fc.oneof(fc.nat(7_000_000), fc.nat(3000)),
-    )
-    .map(([deed, name, age]) => did(deed, name, age / 1e6)),
-  { minLength: 5, maxLength: 60, size: "max" },
-);
+const anyWeek = fc.array(anyDeed(7_000_000), { minLength: 5, maxLength: 60, size: "max" });
 
 /** Returns every figure that a page shows of Ann and Bob, in a village that forgets visits. */
 function readFigures(events: readonly SyncEvent[], lastVisitMs: number) {
