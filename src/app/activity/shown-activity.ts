@@ -18,12 +18,15 @@ import {
   type Rules,
   type TextRule,
   verbatim,
+  verbatimIn,
   withFields,
 } from "../gate/shown.ts";
 import { maskedName } from "../gate/standing.ts";
 import { shownTimeOf } from "../gate/visit-times.ts";
 import type { Activity, ActivityBase, EventActivity } from "./activity.ts";
 import { admitCarriedCard, admitOwnCard, knownStamp } from "./shown-postcards.ts";
+
+const admitMail = verbatimIn("friendKey", "id");
 
 /** The sender chooses the id of an event until it is verified. */
 export const eventId: TextRule = (id) => (/^[\da-f]+$/.test(id) ? verbatim(id) : nothing);
@@ -116,7 +119,7 @@ export function admitEvent<Event extends EventActivity & EventDetails>(
   return admitFacts(timed, !event.isHearsay, judge, (author) => {
     const rules: Omit<Rules<EventActivity & EventDetails>, keyof Rules<EventFacts>> = {
       id: eventId,
-      mail: verbatim,
+      mail: admitMail,
       arrival: (origin) => admitOrigin(origin, judge),
       source: (json) => (namesOnlyShown(json, judge) ? author.opened(withEscapes(json)) : nothing),
     };
@@ -143,14 +146,20 @@ export function admitActivity(activity: Activity, judge: Judge): Admitted<Activi
   if (mail && !judge.authorOf({ name: actor, key: mail.friendKey }).hasPlace) return undefined;
   if (isEventFacts(activity)) {
     const timed = withFields(activity, { atMs: shownTimeOf(activity, atMs, judge) });
-    return admitFacts(timed, !activity.isHearsay, judge, () => ({ id: verbatim, mail: verbatim }));
+    return admitFacts(timed, !activity.isHearsay, judge, () => ({ id: verbatim, mail: admitMail }));
   }
   const { mention } = judge;
   const about = [actor, activity.target, activity.observer];
   if (activity.type === "trend") about.push(activity.founder);
   if (activity.type === "zine") about.push(activity.rumour.actor, activity.rumour.target);
   if (!haveAPlace(about, judge)) return undefined;
-  const base = { id: verbatim, mail: verbatim, actor: mention, target: mention, observer: mention };
+  const base = {
+    id: verbatim,
+    mail: admitMail,
+    actor: mention,
+    target: mention,
+    observer: mention,
+  };
   switch (activity.type) {
     case "postcard":
       return admit(activity, { ...base, carriers: (names) => mentionEach(names, judge) });

@@ -44,8 +44,30 @@ export type Rules<Value, Context extends readonly unknown[] = []> = {
   ) => Admitted<At<Value, Field>>;
 };
 
-/** Admits what no other nara has written: the user's own text, our codes, and keys that are never shown as words. */
-export const verbatim = <Value>(value: Value) => value as Admitted<Value>;
+/** Admits a text that no other nara has written: the user's own, our code, or a key that is never shown as words. */
+export const verbatim = <Text extends string | null>(text: Text) => text as Admitted<Text>;
+
+/** The names of the fields that can hold a string, at any depth. */
+type TextField<Value, Field = "item"> = [Value] extends [Admitted<Value>]
+  ? never
+  : Value extends string
+    ? string extends Value
+      ? Field
+      : never
+    : Value extends readonly (infer Item)[]
+      ? TextField<Item, Field>
+      : { [Key in keyof Value]-?: TextField<NonNullable<Value[Key]>, Key> }[keyof Value];
+
+/** Admits a whole record, if `verbatim` is right for each named field, and it has no text in another. */
+export const verbatimIn =
+  <const Fields extends readonly string[]>(..._fields: Fields) =>
+  <Value>(
+    record: Value &
+      ([TextField<Value>] extends [Fields[number]]
+        ? unknown
+        : { unnamed: Exclude<TextField<Value>, Fields[number]> }),
+  ) =>
+    record as Admitted<Value>;
 
 /** Applies the rules to the fields of a record. */
 export function admit<Value extends object>(record: Value, rules: NoInfer<Rules<Value>>) {

@@ -2,7 +2,7 @@
 
 import type { Author } from "../gate/author.ts";
 import type { Judge } from "../gate/gate.ts";
-import { admit, admitEach, type Rules, verbatim, withFields } from "../gate/shown.ts";
+import { admit, admitEach, type Rules, verbatim, verbatimIn, withFields } from "../gate/shown.ts";
 import type {
   ConversationEntry,
   FriendMessageView,
@@ -12,6 +12,8 @@ import type {
   NaraCard,
 } from "../view/view.ts";
 import { dreamRules, hatRules } from "./naras.ts";
+
+export const cardTexts = ["id", "key", "name", "nickname", "primary", "secondary"] as const;
 
 const cardRules = ({ appearance, name, nickname }: Author): Rules<NaraCard> => ({
   ...appearance,
@@ -46,7 +48,7 @@ const admitListed = (message: FriendMessageView, judge: Judge) =>
 /** A game has only ids. */
 export const admitEntries = (entries: readonly ConversationEntry[], judge: Judge) =>
   admitEach(entries, (entry) =>
-    entry.type === "game" ? verbatim(entry) : admitListed(entry, judge),
+    entry.type === "game" ? verbatimIn("id")(entry) : admitListed(entry, judge),
   );
 
 function admitFriend(friend: FriendView, judge: Judge) {
@@ -56,15 +58,15 @@ function admitFriend(friend: FriendView, judge: Judge) {
     ...cardRules(author),
     hat: (hat) => admit(hat, hatRules(hat, author, judge)),
     lastLetter: (letter) => admitMessage(letter, judge),
-    game: verbatim,
-    lastResult: verbatim,
+    game: verbatimIn("id"),
+    lastResult: verbatimIn("id"),
   });
 }
 
 export const admitFriends = (friends: FriendsView, judge: Judge) =>
   admit(friends, {
     all: (all) => admitEach(all, (friend) => admitFriend(friend, judge)),
-    invitations: verbatim,
+    invitations: verbatimIn("askedKey", "code", ...cardTexts),
     requests: (all) =>
       admitEach(all, (it) =>
         judge.correspondent(it.from).hasPlace ? admit(it, invitationRules(judge)) : undefined,
@@ -72,12 +74,12 @@ export const admitFriends = (friends: FriendsView, judge: Judge) =>
     // The list of blocks is the only screen that may show a blocked nara.
     blocked: (all) =>
       admitEach(all, (block) =>
-        verbatim(
+        verbatimIn(...cardTexts)(
           judge.ignoringBlock(block).visibility.showsNickname
             ? block
             : withFields(block, { card: undefined }),
         ),
       ),
     news: (news) => admitMessages(news, judge),
-    pats: verbatim,
+    pats: verbatimIn("id", "site"),
   });

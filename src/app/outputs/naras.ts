@@ -6,7 +6,7 @@ import { type Author, nothing } from "../gate/author.ts";
 import { toWholeDay } from "../gate/days.ts";
 import type { Judge } from "../gate/gate.ts";
 import { isRegular } from "../gate/regulars.ts";
-import { admit, admitEach, type Rules, verbatim, withFields } from "../gate/shown.ts";
+import { admit, admitEach, type Rules, verbatim, verbatimIn, withFields } from "../gate/shown.ts";
 import type { Companion } from "../services/dreams/compose-dream.ts";
 import type { AlbumItem } from "../services/user-data/album.ts";
 import type { DreamPicture } from "../user-data/dream-picture.ts";
@@ -45,7 +45,7 @@ export function admitNeighbour(neighbour: NeighbourView, judge: Judge) {
     publicKey: verbatim,
     flair: author.emoji,
     // This nara has computed it.
-    barrio: verbatim,
+    barrio: verbatimIn("emoji", "name"),
     version: author.matching(/^\d{1,4}(\.\d{1,4}){1,3}$/),
     memoryMode: author.matching(/^(short|medium|hog|custom|auto)$/),
   });
@@ -70,7 +70,7 @@ function admitCompanion(companion: Companion, judge: Judge) {
 /** The dreamer is the user, perhaps under a former name, or a friend whose letter may be shown. */
 export const dreamRules = (judge: Judge): Rules<DreamPicture & { companions: Companion[] }> => ({
   place: verbatim,
-  dreamer: verbatim,
+  dreamer: verbatimIn("id", "name", "primary", "secondary"),
   companions: (companions) => admitEach(companions, (it) => admitCompanion(it, judge)),
 });
 
@@ -85,7 +85,8 @@ export function admitAlbumItem(item: AlbumItem, judge: Judge) {
   const { nara, authorKey, addressee } = item;
   const quoted = authorKey ? judge.authorOf({ key: authorKey }).opened : verbatim;
   const admitMark = (mark: AlbumItem["marks"][number]) => {
-    if (mark.nara === nara.name) return verbatim(mark);
+    if (mark.nara === nara.name)
+      return verbatimIn("nara", "primary", "secondary", "signature", "stamp")(mark);
     const { name, appearance } = judge.authorOf({ name: mark.nara });
     // Only a postcard's hops have signatures. This nara has chosen the other stamps.
     const stamp = mark.signature ? knownStamp : verbatim;
@@ -94,7 +95,7 @@ export function admitAlbumItem(item: AlbumItem, judge: Judge) {
   return admit(item, {
     id: verbatim,
     // The user's nara, perhaps under a former name, or a resident.
-    nara: verbatim,
+    nara: verbatimIn("id", "name", "primary", "secondary"),
     text: (text) =>
       welcomesUnnamed(addressee ?? findAddressee(item, judge), judge) ? nothing : quoted(text),
     authorKey: verbatim,

@@ -9,7 +9,7 @@ import { withCarried } from "../../nara/services/postcards/postcards-view.ts";
 import { asScripted, newPostcard } from "../../nara/services/postcards/signature-chain.ts";
 import { admitCarriedCard } from "../activity/shown-postcards.ts";
 import { createGate } from "../gate/gate.ts";
-import { admit, verbatim } from "../gate/shown.ts";
+import { admit, verbatim, verbatimIn } from "../gate/shown.ts";
 import { type StrangerPolicy, strangerPolicies, type Ties } from "../gate/standing.ts";
 import { absentPerson } from "../testing/absent-person.ts";
 import type { CarriedPostcard } from "../view/view.ts";
@@ -68,6 +68,8 @@ test("a text without a rule does not compile, and neither does a record that is 
   const row = { name: "Blue Stone" as string, motto: "x" as string };
   // @ts-expect-error: `motto` has no rule.
   admit(row, { name: verbatim });
+  // @ts-expect-error: a whole record is verbatim only if each of its texts is named.
+  verbatimIn("name")({ rows: [row] });
   // @ts-expect-error: no author has admitted the text.
   admit(row, { name: verbatim, motto: (text) => text });
   // @ts-expect-error: the keys are names.

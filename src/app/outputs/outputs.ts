@@ -20,6 +20,7 @@ import {
   admitEach,
   type Rules,
   verbatim,
+  verbatimIn,
   withFields,
 } from "../gate/shown.ts";
 import type { basicServices } from "../services/service-list.ts";
@@ -51,7 +52,7 @@ export const viewRules: OutputRules<View> = {
     const texts = { name: verbatim, publicKey: verbatim, gemstone: verbatim, flair: verbatim };
     return admit(me, {
       ...texts,
-      barrio: verbatim,
+      barrio: verbatimIn("emoji", "name"),
       ...own.appearance,
       ...hatRules(me, own, judge),
     });
@@ -85,7 +86,7 @@ export const viewRules: OutputRules<View> = {
       ballot: (ballot) =>
         admit(ballot, {
           votes: (votes) => admitEach(votes, (vote) => admit(vote, { name: judge.mention })),
-          outcome: verbatim,
+          outcome: verbatimIn("id"),
         }),
       castVotes: (votes) =>
         admitEach(votes, (vote) =>
@@ -97,7 +98,7 @@ export const viewRules: OutputRules<View> = {
     const sources = (names: readonly string[]) => mentionEach(names, judge);
     return admit(mesh, {
       address: verbatim,
-      error: verbatim,
+      error: verbatimIn("detail"),
       recoveryProgress: (recovery) => admit(recovery, { sources }),
       lastRecovery: (recovery) => admit(recovery, { sources }),
     });
@@ -108,16 +109,16 @@ export const viewRules: OutputRules<View> = {
     }),
 
   // These have only the user's text, and that of this program and its server.
-  plaza: verbatim,
-  preferences: verbatim,
-  recoveryKeys: verbatim,
-  sites: verbatim,
-  presents: verbatim,
-  unreadableRecords: verbatim,
-  notifications: verbatim,
-  devices: verbatim,
-  outbox: verbatim,
-  ownName: verbatim,
+  plaza: verbatimIn("address", "contact", "detail"),
+  preferences: verbatimIn("nickname"),
+  recoveryKeys: verbatimIn("domain", "id"),
+  sites: verbatimIn("id", "site"),
+  presents: verbatimIn("name"),
+  unreadableRecords: verbatimIn("item"),
+  notifications: verbatimIn("endpoint", "serverKey"),
+  devices: verbatimIn("id"),
+  outbox: verbatimIn("cardId", "detail", "id", "message"),
+  ownName: verbatimIn("formerName"),
 };
 
 export type GuestResults = ResultsOf<
@@ -139,10 +140,10 @@ export const basicResultRules: OutputRules<GuestResults> = {
     return admitNamed(timed, judge, judge.authorOf(guest).appearance);
   }),
   listCheckpoints: each(admitCheckpoint),
-  wave: verbatim,
+  wave: verbatimIn("id"),
   sendPostcard: verbatim,
-  answerPostcard: verbatim,
-  readNote: verbatim,
+  answerPostcard: verbatimIn("id"),
+  readNote: verbatimIn("text"),
 };
 
 /** Admits one part of a view, or one result. A name without a rule has no text. */

@@ -2,7 +2,7 @@
 
 import type { CommandsOf, ResultsOf } from "../../nara/runtime/service-api.ts";
 import { admitEvent, mentionEach } from "../activity/shown-activity.ts";
-import { admit, admitEach, verbatim } from "../gate/shown.ts";
+import { admit, admitEach, verbatim, verbatimIn } from "../gate/shown.ts";
 import type { ServiceCommands } from "../services/service-list.ts";
 import {
   admitBelief,
@@ -17,6 +17,7 @@ import {
   admitEntries,
   admitMessage,
   admitMessages,
+  cardTexts,
   invitationRules,
 } from "./friends.ts";
 import { admitAlbumItem, admitNamed, dreamRules } from "./naras.ts";
@@ -86,13 +87,13 @@ export const resultRules: OutputRules<Results> = {
   listDreams: each((dream, judge) => admit(dream, dreamRules(judge))),
   listAlbumItems: each(admitAlbumItem),
   // Evidence belongs to the list of blocks, the only screen that may show a blocked nara.
-  listEvidence: verbatim,
+  listEvidence: verbatimIn("id", "text"),
 
   // These have only the user's text, ids and secrets, or are exports.
-  invite: verbatim,
+  invite: verbatimIn("code", ...cardTexts),
   addLinkKey: verbatim,
   addPasskey: verbatim,
   addCookieKey: verbatim,
-  readLastVisit: verbatim,
+  readLastVisit: verbatimIn("naraId"),
   exportUserData: verbatim,
 };
