@@ -4,9 +4,9 @@
 export interface BenchOptions {
   /** Smoke-test mode: runs all code, but with few events and short durations. */
   readonly isSmall: boolean;
-  /** For `page` and `features`: the only part to run. */
+  /** For `page`, `features` and `villages`: the only part to run. */
   readonly part: string | undefined;
-  /** For `page` and `features`: another built checkout, with which the results are compared. */
+  /** For `page`, `features` and `villages`: another built checkout, with which the results are compared. */
   readonly baseline: string | undefined;
   /** For `page`: the data folder of an aged village, in which the traffic is measured. */
   readonly aged: string | undefined;

@@ -46,7 +46,9 @@ import { seedOf } from "../../tests/support/network.ts";
 import { checkLogLine, checkWork } from "../support/checks.ts";
 import { measureVerificationS } from "../support/cpu-baseline.ts";
 import type { BenchOptions } from "../support/options.ts";
+import { runParts } from "../support/options.ts";
 import { printMeasurement } from "../support/report.ts";
+import { reportArrivals } from "./arrivals.ts";
 
 /** Bytes by the kind of message. */
 type BytesByKind = Map<string, number>;
@@ -66,12 +68,22 @@ const phoneBudgets = { kb: 1200, verifications: 6000 };
 /** The number of past visitors in an old village. Each has left 25 events behind. */
 const earlierVisitors = 200;
 
-export async function run({ isSmall }: BenchOptions): Promise<void> {
+export const run = (options: BenchOptions): Promise<void> =>
+  runParts(options, {
+    counts: reportCounts,
+    arrivals: () => reportArrivals(options),
+    sizes: reportSizes,
+  });
+
+async function reportCounts(): Promise<void> {
   for (const [occasion, { counts, roundTrips }] of Object.entries(await countMessages())) {
     const { messages, kilobytes } = sumOf(counts);
     const totals = `${messages} messages, ${Math.round(kilobytes)} KB, ${roundTrips} round trips`;
     console.log(`  ${occasion}: ${totals}\n    ${describeCounts(counts)}`);
   }
+}
+
+async function reportSizes(isSmall: boolean): Promise<void> {
   // Pairs of [visitors, residents]. The first village of a server has seven residents.
   const villages = isSmall
     ? [[4, 3]]

@@ -8,6 +8,7 @@ import { createSystemClock } from "../adapters/clock.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
 import { err, type Result } from "../nara/base/result.ts";
 import { scopeClock } from "../nara/base/scoped-clock.ts";
+import { villageKinds } from "../nara/base/village-kinds.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
@@ -159,6 +160,8 @@ async function startComponents(
     holdsAddress: (name, address): boolean => relay.connected.holdsAddress(name, address),
     leases,
     occupancy,
+    hasBootstrapPeers: ({ kind }) =>
+      identities.length > 0 && villageKinds[kind].hasMesh && (kind !== "first" || !uplink),
     websites: embedOn.map((website) => withoutWww(new URL(website).hostname)),
     uplinkOf: (village) =>
       (village.kind === "first" ? uplink : undefined) ??

@@ -2,6 +2,7 @@
  * An in-memory MQTT broker with fault injection. It supports topic filters and retained
  * messages, and allows one connection per client id.
  */
+
 import { createListeners } from "../nara/base/listeners.ts";
 import type {
   Cancel,
@@ -11,6 +12,10 @@ import type {
   PlazaLink,
   PlazaQos,
 } from "../nara/base/ports.ts";
+import {
+  createGreetingRouter,
+  type GreetingClient,
+} from "../nara/services/presence/greeting-router.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A message that the broker has received. */
@@ -31,6 +36,8 @@ export interface InMemoryPlaza {
   readonly plaza: Plaza;
   /** Everything published and injected so far, oldest first. */
   readonly traffic: readonly PlazaTraffic[];
+  /** Makes this the plaza of a village with these residents, which hear everything. */
+  routeGreetings(residents: readonly string[]): void;
   /** Returns the client ids of the open connections. */
   clients(): readonly string[];
   /** Closes all connections, and makes new ones fail until `up` is called. */
@@ -71,6 +78,7 @@ export interface InMemoryPlazaSettings {
 interface PlazaMember {
   readonly attempt: PlazaAttempt;
   readonly filters: Set<string>;
+  readonly greeter: GreetingClient;
   life: "opening" | "open" | "closed";
 }
 
@@ -80,6 +88,8 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
   const traffic: PlazaTraffic[] = [];
   const blocks = new Set<{ readonly clientId: string }>();
   const connections = createListeners<ConnectionChange>();
+  const addGreeter = createGreetingRouter();
+  const residents = new Set<string>();
   let isUp = true;
   let error: string | undefined;
 
@@ -92,6 +102,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
   const end = (member: PlazaMember, reason: string): void => {
     if (member.life === "closed") return;
     member.life = "closed";
+    member.greeter.leave();
     const { clientId } = member.attempt;
     if (members.get(clientId) === member) {
       members.delete(clientId);
@@ -116,11 +127,16 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     member.attempt.onFrame({ topic, payload, retained });
   };
 
+  const isRouted = ({ attempt }: PlazaMember): boolean =>
+    residents.size > 0 && !residents.has(attempt.clientId);
+
   const route = (sent: PlazaTraffic, retained: boolean): void => {
     if (settings.onTraffic === undefined) traffic.push(sent);
     else settings.onTraffic(sent);
     const { deliveryDelaysMs } = settings;
-    const wants = subscribersOf(sent.topic);
+    const isSubscribed = subscribersOf(sent.topic);
+    const wants = (member: PlazaMember): boolean =>
+      isSubscribed(member) && (!isRouted(member) || member.greeter.wants(sent));
     const deliver = (member: PlazaMember): void => {
       if (member.life !== "open" || !wants(member)) return;
       settings.onDelivery?.(member.attempt.clientId, sent);
@@ -159,6 +175,11 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     subscribe: async (filter) => {
       if (member.life !== "open") return false;
       member.filters.add(filter);
+      const newspapers = isRouted(member) ? member.greeter.subscribed(filter) : [];
+      if (newspapers.length > 0)
+        afterLatency(() => {
+          for (const { topic, payload } of newspapers) deliverTo(member, topic, payload, false);
+        });
       soon(() => {
         for (const [topic, payload] of retainedMessages) {
           if (topicMatches(filter, topic)) deliverTo(member, topic, payload, true);
@@ -168,6 +189,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     },
     publish: (topic, payload, qos) => {
       if (member.life !== "open") return false;
+      member.greeter.published({ topic, payload });
       route({ from: member.attempt.clientId, topic, payload: payload.slice(), qos }, false);
       return true;
     },
@@ -184,12 +206,16 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     plaza: {
       address: "memory://plaza",
       connect: (attempt) => {
-        const member: PlazaMember = { attempt, filters: new Set(), life: "opening" };
+        const greeter = addGreeter(attempt.clientId);
+        const member: PlazaMember = { attempt, filters: new Set(), greeter, life: "opening" };
         afterLatency(() => admit(member));
         return linkOf(member);
       },
     },
     traffic,
+    routeGreetings(names) {
+      for (const name of names) residents.add(name);
+    },
     clients: () => [...members.keys()],
     down: (reason = "the connection to the plaza was lost") => {
       isUp = false;

@@ -182,6 +182,7 @@ export function createWorld(settings: WorldSettings): World {
         if (change === "starts") bootstrapped.delete(meshIp);
       },
       create(ports, identity) {
+        plaza.routeGreetings(bootstrapPeers.map((peer) => peer.name));
         const instance = create({
           identity,
           services,

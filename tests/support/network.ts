@@ -149,6 +149,7 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
         isBlocked,
         ...naraOptions
       }: JoinOptions = options ?? {};
+      broker.routeGreetings(bootstrapPeers.map((peer) => peer.name));
       const ports = createPorts(device, meshIp);
       const nara = create(
         {

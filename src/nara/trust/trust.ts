@@ -57,10 +57,11 @@ export interface BootstrapPolicy {
    * The hey_theres to which the nara replies (services/presence/howdy-responder.ts).
    *
    * - `sampled`: any, unless enough other naras reply first.
-   * - `latest`: likewise, but only the last of a burst. The earlier newcomers overhear that howdy.
-   * - `all`: every one, at once. It leaves it to the other howdys to recommend neighbours.
+   * - `go-naras`: likewise, but only those of Go naras. The plaza gives ours this nara's newspaper
+   *   (greeting-router.ts), so it publishes no extra one for them either.
+   * - `all`: every one, at once.
    */
-  readonly howdyReplies: "sampled" | "latest" | "all";
+  readonly howdyReplies: "sampled" | "go-naras" | "all";
   /** Whether booting raises the rate of zines after the first, which fills the ledger sooner. */
   readonly gossipsFasterWhileBooting: boolean;
   /**
@@ -100,7 +101,7 @@ const policies = {
     timesOutPeersUnderLoad: false,
     adoptsAllLives: true,
     teasesBrowserNaras: true,
-    howdyReplies: "sampled",
+    howdyReplies: "go-naras",
     gossipsFasterWhileBooting: true,
     gossipsLivesTo: () => false,
   },
@@ -122,7 +123,6 @@ const isolatedPolicies = {
   otherBootstrapPeer: { ...isolatedBootstrapPeer, signsReports: false, fetchesWholeHistory: false },
   bootstrapped: {
     ...policies.bootstrapped,
-    howdyReplies: "latest",
     gossipsFasterWhileBooting: false,
   },
 } as const satisfies Record<string, BootstrapPolicy>;

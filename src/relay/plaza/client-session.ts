@@ -25,7 +25,6 @@ import {
   noBrokerCode,
 } from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaQos } from "../../nara/base/ports.ts";
-import { utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";
 import { limits } from "../base/limits.ts";
@@ -59,8 +58,8 @@ export interface SessionHost extends Pick<Broker, "join"> {
   /** Publishes a message, in the order of the calls. The result is an error if it was dropped. */
   publish(topic: string, payload: Buffer, qos: PlazaQos): PublishResult | Promise<PublishResult>;
   setLastWill(chau: Buffer, isImmediate: boolean): void;
-  /** Returns the messages to replay to a client that subscribes to exactly this filter. */
-  recentMessagesOn(filter: string): readonly string[];
+  /** Returns the messages to replay to a client that has subscribed to exactly this filter. */
+  onSubscribed(filter: string): readonly Pick<PlazaMessage, "topic" | "payload">[];
   /**
    * Reports a rejected packet. Errors that close the connection are reported through its close
    * reason instead.
@@ -180,8 +179,8 @@ export function startClientSession(connection: Connection, host: SessionHost): v
     });
     send({ cmd: "suback", messageId, granted });
     for (const filter of accepted)
-      for (const text of host.recentMessagesOn(filter))
-        deliver(createPlazaMessage(filter, utf8(text)));
+      for (const { topic, payload } of host.onSubscribed(filter))
+        if (connection.hasCapacity()) deliver(createPlazaMessage(topic, payload));
   };
 
   const receive = (packet: Packet | "too large") => {

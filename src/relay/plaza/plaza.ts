@@ -28,6 +28,10 @@ import { waitAtMost } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chauTopic } from "../../nara/events/presence.ts";
+import {
+  createGreetingRouter,
+  type GreetingClient,
+} from "../../nara/services/presence/greeting-router.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import { limitMessages } from "../admission/client-ips.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";
@@ -73,7 +77,10 @@ export interface RelayPlaza extends Plaza {
 }
 
 /** Given for the clients of the MQTT port, through which Go naras join. */
-type TcpEntrance = Pick<SessionHost, "recentMessagesOn">;
+interface TcpEntrance {
+  /** Returns the messages to replay to a client that subscribes to exactly this topic. */
+  recentMessagesOn(topic: string): readonly string[];
+}
 
 export interface PlazaDeps extends PlazaIdentitiesDeps {
   readonly blocklist: Blocklist;
@@ -87,6 +94,8 @@ export interface PlazaSettings {
   readonly audience: "visitors" | "guests";
   /** Go naras do not verify who is speaking, so the plaza does that for them. */
   readonly mayHaveGoNaras: boolean;
+  /** Whether its residents are its naras' bootstrap peers (greeting-router.ts). */
+  readonly routesGreetings?: boolean;
   readonly uplink: Uplink | undefined;
   readonly willStorage?: LastWillStorage;
   /** Returns whether to drop a message without logging its senders, which are names and keys. */
@@ -121,6 +130,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     maxSize: limits.server.cacheEntries,
   });
   const identities = settings.mayHaveGoNaras ? createPlazaIdentities(deps, uplink) : undefined;
+  const addGreeter = settings.routesGreetings ? createGreetingRouter() : undefined;
   let uncheckedMessages = 0;
   let isStopped = false;
 
@@ -227,9 +237,11 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
      */
     const offender = (): string => `${client.name ?? "a client"} at ${clientIp.network}`;
     const publishForClient = publisherFor(connection, tcp);
+    let greeter: GreetingClient | undefined;
     clients.set(connection, client);
     connection.onClose(async (reason) => {
       clients.delete(connection);
+      greeter?.leave();
       releaseSlot();
       if (reason !== undefined && outageReason() === undefined)
         warn("plaza", `disconnected ${offender()}: ${reason}`);
@@ -239,15 +251,23 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
       else await lastWills.publishAfter(reconnectGraceMs, client.lastWill);
     });
     startClientSession(connection, {
-      join: broker.join,
+      join: ({ deliver, close }) =>
+        broker.join({
+          deliver: (message) => greeter?.wants(message) !== false && deliver(message),
+          close,
+        }),
       outageReason,
-      recentMessagesOn: tcp?.recentMessagesOn ?? (() => []),
+      onSubscribed: (topic) => [
+        ...(tcp?.recentMessagesOn(topic) ?? []).map((text) => ({ topic, payload: utf8(text) })),
+        ...(greeter?.subscribed(topic) ?? []),
+      ],
       onRejected(action, reason) {
         metrics.countRejection(reason);
         warn("plaza", `rejected ${action} from ${offender()}: ${reason}`);
       },
       onConnected(name) {
         client.name = name;
+        if (name !== undefined) greeter = addGreeter?.(name);
         log({ level: "info", service: "plaza", text: `${label()} connected` });
         closeIfBlocked(connection, client);
       },
@@ -274,7 +294,12 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
         if (senders.length > 1 && payload.length <= maxPresenceEventBytes) client.senders = senders;
         if (harmsGoNaras(topic, payload))
           return { code: "payloadFormatInvalid", reason: "message is unsafe for Go naras" };
-        return publishForClient(topic, payload, qos);
+        const record = (result: PublishResult): PublishResult => {
+          if (result === undefined && connection.isOpen()) greeter?.published({ topic, payload });
+          return result;
+        };
+        const result = publishForClient(topic, payload, qos);
+        return result instanceof Promise ? result.then(record) : record(result);
       },
       setLastWill(chau, isImmediate) {
         client.isTransient = isImmediate && audience === "guests";

@@ -24,6 +24,7 @@ export const limitsOf = ({ kind }: VillageId) =>
 export interface VillagePlazaDeps extends PlazaDeps {
   readonly store: Store;
   readonly erasures: NaraSet;
+  hasBootstrapPeers(village: VillageId): boolean;
 }
 
 export function createVillagePlaza(
@@ -54,6 +55,7 @@ export function createVillagePlaza(
     limits: limitsOf(village),
     audience,
     mayHaveGoNaras,
+    routesGreetings: deps.hasBootstrapPeers(village),
     uplink,
     willStorage: createStoredWills(deps, labelOf(village)),
     isFromErased,

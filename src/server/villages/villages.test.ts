@@ -40,6 +40,7 @@ function createServers() {
       quotaOf: createNameQuotas(clock),
       blocklist: emptyBlocklist,
       occupancy: createOccupancy(clock, bus),
+      hasBootstrapPeers: () => true,
       uplinkOf: (village) => openBridge(bus, labelOf(village)),
     });
     villages.startHosting(async (village) => {

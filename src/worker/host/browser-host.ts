@@ -140,10 +140,10 @@ function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, loc
   };
   logUncaughtErrors(scope, shared.log);
   const prepareRuntime = async (): Promise<HostRuntime> => {
-    const firstTimeCheck = time.check();
+    void time.check();
     const { createRuntime } = await importRuntime();
     const { subtle } = scope.crypto;
-    return createRuntime({ ...shared, values: storage, policy, subtle, time, firstTimeCheck });
+    return createRuntime({ ...shared, values: storage, policy, subtle, time });
   };
   let runtime: Promise<HostRuntime> | undefined;
   const loadRuntime = (): Promise<HostRuntime> => {

@@ -11,11 +11,6 @@ import type { HostStorage } from "../storage/storage.ts";
 import type { HostedNara } from "./hosted-nara.ts";
 
 /**
- * How long startup waits for the server's time. If the response arrives later and reveals clock
- * skew, host.ts restarts the nara.
- */
-const maxWaitForTimeMs = 300;
-/**
  * How long the nara postpones publishing while the server's time is unknown. After that, it uses
  * the device's clock.
  */
@@ -26,23 +21,22 @@ export interface NaraFactoryDeps extends Pick<Ports, "clock" | "random" | "log">
   readonly policy: PolicyTracker;
   readonly subtle: SubtleCrypto | undefined;
   readonly time: ServerTime;
-  /** The first `time.check()`, which runs while the runtime downloads. */
-  readonly firstTimeCheck: Promise<void>;
 }
 
-/** Resolves with all ports except the network, once a nara may start. */
+/**
+ * Resolves with all ports except the network, once a nara may start. It does not wait for the server's
+ * time: if that reveals clock skew, host.ts restarts the nara.
+ */
 export async function preparePorts({
   clock,
   random,
   log,
   policy,
   subtle,
-  firstTimeCheck,
 }: NaraFactoryDeps): Promise<Pick<Ports, "clock" | "random" | "log" | "crypto">> {
   void watchDownload(loadMqttJs());
-  const timeIsChecked = waitAtMost(clock, maxWaitForTimeMs, firstTimeCheck);
   const crypto = await chooseCrypto(subtle, clock);
-  await Promise.all([timeIsChecked, policy.loaded]);
+  await policy.loaded;
   return { clock, random, log, crypto };
 }
 

@@ -10,6 +10,7 @@
  * - Checkpoints are offered anew each time that their end has been reached.
  * - A poll takes bounded time and work, whatever the peer sends.
  */
+
 import pLimit from "p-limit";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isSigned, namesIn, type SyncEvent } from "../../events/sync-event.ts";
@@ -19,6 +20,7 @@ import {
   type FeedCursor,
   type FeedFilter,
   type FeedPart,
+  type FeedResponse,
   initialCursor,
   maxChanges,
 } from "../../sync/changes.ts";
@@ -68,6 +70,11 @@ interface SkippedEvents {
   readonly keys: Map<string, string | undefined>;
   /** Set if there were too many names, so that any new key is worth a try: the keyring's size. */
   keyCount?: number;
+}
+
+/** The next page of a poll, if it is already on its way. */
+interface ReadAhead {
+  page: PeerResult<FeedResponse> | undefined;
 }
 
 const eventParts = ["own", "latest", "older"] as const;
@@ -150,10 +157,20 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
     return response;
   };
 
-  const readPage = async (parts: readonly FeedPart[], bodies: boolean): Promise<boolean> => {
-    const request = { filter: deps.filter(), cursor, parts, limit, bodies };
-    const page = await adaptLimit(mesh.client.readFeed(peer, request));
+  const readPage = async (
+    parts: readonly FeedPart[],
+    bodies: boolean,
+    ahead: ReadAhead,
+  ): Promise<boolean> => {
+    const request = (from: FeedCursor) =>
+      adaptLimit(
+        mesh.client.readFeed(peer, { filter: deps.filter(), cursor: from, parts, limit, bodies }),
+      );
+    const page = await (ahead.page ?? request(cursor));
+    ahead.page = undefined;
     if (!page.ok) return false;
+    // The link stays busy while this page is verified.
+    if (bodies && page.value.has_more) ahead.page = request(page.value.cursor);
     const events = unpackEvents(page.value.events);
     if (page.value.has_more && !events.length && !page.value.ids?.length) return false;
     const { epoch, start, window_time } = page.value.cursor;
@@ -190,12 +207,13 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let requests =
       requestsPerPoll[isTrustedTier(nara.trust.tierOf(peer)) ? "trusted" : "untrusted"];
+    const ahead: ReadAhead = { page: undefined };
     for (needsPage = true; needsPage || listed.length > 0; ) {
       const mayRequest = requests-- > 0 || (isAwaited && spareRequests-- > 0);
       if (!mayRequest || clock.monotonicMs() >= deadlineMs) return "behind";
       if (
         deps.isStopped() ||
-        !(await (listed.length > 0 ? fetchListed() : readPage(parts, bodies)))
+        !(await (listed.length > 0 ? fetchListed() : readPage(parts, bodies, ahead)))
       )
         return "failed";
     }

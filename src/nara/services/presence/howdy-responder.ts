@@ -94,8 +94,6 @@ export function createHowdyResponder(
   let earlierGreetings: Greeting[] | undefined = [];
   /** The latency of the last received hey_there, or undefined before the first. */
   let lastAgeMs: number | undefined;
-  /** The author of the last received hey_there. */
-  let lastNewcomer: string | undefined;
 
   const replies = () => nara.trust.policy().howdyReplies;
 
@@ -142,7 +140,9 @@ export function createHowdyResponder(
     const { target, mentioned } = greeting;
     const seq = coordinator.reply(greeting, clock.monotonicMs());
     if (seq === undefined) return;
-    const candidates = replies() === "all" ? [] : neighbourhood.all();
+    // Our naras ask a bootstrap peer for the whole list.
+    const isAsked = nara.trust.tierOf(me.name) === "bootstrap" && !mayBeGoNara(target);
+    const candidates = isAsked ? [] : neighbourhood.all();
     const nowS = secondsOf(clock.nowNs());
     const met = candidates
       .filter(({ life }) => life.online && !isLongGone(life, nowS))
@@ -156,8 +156,14 @@ export function createHowdyResponder(
     sendHowdy(target, seq, chooseNeighbours(introducibleAmong(met, nara), choice));
   };
 
+  const mayBeGoNara = (name: string): boolean => {
+    const known = neighbourhood.get(name);
+    const { mayHaveGoNaras } = nara.mesh.villageRules();
+    return mayHaveGoNaras && (known === undefined || looksLikeGoNara(nara, known));
+  };
+
   const replyUnlessSuppressed = (greeting: Greeting): void => {
-    if (replies() === "latest" && greeting.target !== lastNewcomer) return;
+    if (replies() === "go-naras" && !mayBeGoNara(greeting.target)) return;
     if (coordinator.arrivedHowdysFor(greeting) >= greeting.suppressAfter) return;
     if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
     budget.rate = perMinute(repliesPerMinute(onlineCount()));
@@ -248,7 +254,6 @@ export function createHowdyResponder(
       const nowMs = clock.monotonicMs();
       if (lastAgeMs === undefined && firstHeyThereMs !== undefined) scheduleEarlierReplies();
       lastAgeMs = ageMs;
-      lastNewcomer = target;
       const isEarlier = firstHeyThereMs === undefined || nowMs - ageMs < firstHeyThereMs;
       if (earlierGreetings !== undefined && isEarlier) {
         const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys, ageMs);

@@ -11,7 +11,7 @@ import { newspaper, newspaperStatusText } from "./newspaper.ts";
 import type { OwnState } from "./own-state.ts";
 
 export interface NewspaperPublisher {
-  /** Schedules the first newspaper and the periodic ones. Idempotent. */
+  /** Schedules the first newspaper and the periodic ones. Call it after each connection. */
   start(): void;
   /** Publishes a newspaper as soon as messages are not being held. */
   publish(): void;
@@ -24,8 +24,8 @@ export interface NewspaperPublisher {
    */
   retractAddress(announcedAtMs?: number): void;
   /**
-   * Records that a newcomer has sent a hey_there. It can learn this nara's nickname only from a
-   * newspaper.
+   * Records that a newcomer has sent a hey_there. Unless the plaza replays newspapers, it needs a new
+   * one to learn this nara's nickname.
    */
   neighbourArrived(): void;
   /**
@@ -76,6 +76,8 @@ export function createNewspaperPublisher(
   /** Defined while a retraction is being repeated. */
   let retractUntilMs: number | undefined;
 
+  const isReplayed = (): boolean => nara.trust.policy().howdyReplies === "go-naras";
+
   const publish = (): void => {
     lastNewspaperMs = clock.monotonicMs();
     const waitMs = heartbeats.breakSilence();
@@ -97,6 +99,8 @@ export function createNewspaperPublisher(
 
   return {
     start() {
+      // A new connection has left no newspaper with the plaza yet.
+      if (hasStarted && isReplayed()) nara.after(firstNewspaperMs, publish);
       if (hasStarted) return;
       hasStarted = true;
       nara.after(firstNewspaperMs, () => {
@@ -122,7 +126,7 @@ export function createNewspaperPublisher(
       retractUntilMs = Math.max(retractUntilMs ?? 0, untilMs);
     },
     neighbourArrived(): void {
-      hasNewcomer = true;
+      hasNewcomer = !isReplayed();
     },
     shareNickname(nickname: string): void {
       if (publishedNickname === undefined || !nara.plaza.isOpen()) return;

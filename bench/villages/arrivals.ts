@@ -1,0 +1,87 @@
+/**
+ * Measures what arrivals and idle visitors cost a real server, and the bytes that the first of them
+ * receives. The naras are those of the library. Two checkouts run side by side, so that both meet the
+ * same machine.
+ */
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import { resourcesOf, startBuiltServer } from "../support/built-server.ts";
+import { checkWork } from "../support/checks.ts";
+import type { BenchOptions } from "../support/options.ts";
+import { printMeasurement } from "../support/report.ts";
+
+type Library = typeof import("../../src/library/node.ts");
+
+const rows = [
+  { key: "arrivalMs", name: "server CPU for an arrival", unit: "ms", maxRatio: 0.5 },
+  { key: "kilobytes", name: "bytes to a nara while the others arrive", unit: "KB", maxRatio: 0.4 },
+  { key: "idleMs", name: "server CPU for a minute of an idle visitor", unit: "ms", maxRatio: 0.5 },
+] as const;
+
+export async function reportArrivals({ isSmall, baseline }: BenchOptions): Promise<void> {
+  const checkouts = baseline === undefined ? ["."] : [".", baseline];
+  const [ours, theirs] = await Promise.all(checkouts.map((it) => measureArrivals(it, isSmall)));
+  for (const { key, name, unit, maxRatio } of rows) {
+    const value = ours?.[key] ?? Number.NaN;
+    if (theirs === undefined) console.log(`  ${name}: ${Math.round(value)} ${unit}`);
+    else printMeasurement({ name, value, unit, baseline: theirs[key], budget: { maxRatio } });
+  }
+}
+
+async function measureArrivals(checkout: string, isSmall: boolean) {
+  const [count, pauseMs] = isSmall ? [3, 50] : [24, 1000];
+  await using server = await startBuiltServer([], [], checkout);
+  const entry = pathToFileURL(resolve(checkout, "entries/node.js")).href;
+  const { createNara }: Library = await import(entry);
+  const counter = await openByteCounter(server.port);
+  const arrive = async (index: number) => {
+    const url = index === 0 ? counter.url : server.url;
+    const nara = await createNara({ server: url, nickname: `Visitor ${index}` });
+    await nara.start();
+    return nara;
+  };
+  const cpuMs = (): number => 1000 * resourcesOf(server).cpuS;
+
+  const first = await arrive(0);
+  await sleep(10 * pauseMs);
+  const [startMs, startBytes] = [cpuMs(), counter.bytes()];
+  const naras = [first];
+  for (let index = 1; index < count; index++) {
+    naras.push(await arrive(index));
+    await sleep(pauseMs);
+  }
+  await sleep(20 * pauseMs);
+  const [arrivedMs, arrivedBytes] = [cpuMs(), counter.bytes()];
+  const named = first.view().neighbours.filter(({ nickname }) => nickname?.startsWith("Visitor"));
+  if (!isSmall)
+    checkWork({ what: "nicknames that arrived", done: named.length, claimed: count - 1 });
+  await sleep(60 * pauseMs);
+  const idleMs = (cpuMs() - arrivedMs) / count;
+  await Promise.all(naras.map((nara) => nara.stop()));
+  counter.close();
+  return {
+    arrivalMs: (arrivedMs - startMs) / (count - 1),
+    kilobytes: (arrivedBytes - startBytes) / 1000,
+    idleMs,
+  };
+}
+
+/** Forwards connections to a port, and counts the bytes that come back. */
+async function openByteCounter(port: number) {
+  let bytes = 0;
+  const proxy = createServer((client) => {
+    const upstream = connect(port, "127.0.0.1");
+    upstream.on("data", ({ length }) => (bytes += length));
+    for (const [from, to] of [
+      [client, upstream],
+      [upstream, client],
+    ] as const)
+      from.on("error", () => to.destroy()).pipe(to);
+  }).listen(0, "127.0.0.1");
+  await once(proxy, "listening");
+  const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  return { url, bytes: () => bytes, close: () => void proxy.close() };
+}
