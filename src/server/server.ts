@@ -8,7 +8,6 @@ import { createSystemClock } from "../adapters/clock.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
 import { err, type Result } from "../nara/base/result.ts";
 import { scopeClock } from "../nara/base/scoped-clock.ts";
-import { villageKinds } from "../nara/base/village-kinds.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
@@ -155,13 +154,13 @@ async function startComponents(
     clientIps,
     rules,
   };
+  const isPlazaShared = isInCluster || uplink !== undefined;
   const villages = createVillages({
     ...shared,
     holdsAddress: (name, address): boolean => relay.connected.holdsAddress(name, address),
     leases,
     occupancy,
-    hasBootstrapPeers: ({ kind }) =>
-      identities.length > 0 && villageKinds[kind].hasMesh && (kind !== "first" || !uplink),
+    routesGreetings: identities.length > 0 && !isPlazaShared,
     websites: embedOn.map((website) => withoutWww(new URL(website).hostname)),
     uplinkOf: (village) =>
       (village.kind === "first" ? uplink : undefined) ??
@@ -193,7 +192,7 @@ async function startComponents(
   const onArrival = (nara: NaraInVillage) =>
     villages.plazaOf(villageNumbered(nara.village))?.lastWills.cancel(nara);
   const relay = createRelay(
-    { ...shared, plaza: villages.first, uplink, otherRelays, onArrival },
+    { ...shared, plaza: villages.first, uplink, otherRelays, onArrival, isPlazaShared },
     options,
   );
   for (const cache of [relay, otherRelays, names, villages.first])

@@ -196,6 +196,7 @@ export const relayStatusSchema = v.object({
   outbound: healthSchema,
   inbound: healthSchema,
   isSigningOff: v.optional(v.boolean()),
+  isPlazaShared: v.optional(v.boolean()),
 });
 const statusSchema = v.object({ address: addressSchema, relay: relayStatusSchema });
 const welcomeSchema = v.object({

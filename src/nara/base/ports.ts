@@ -423,6 +423,8 @@ export interface RelayStatus {
   readonly inbound: RoundTripHealth;
   /** Set when the relay shuts down, and is about to publish this nara's last will. @internal */
   readonly isSigningOff?: boolean | undefined;
+  /** Set if the plaza spans several brokers or servers, of which none hears all clients. @internal */
+  readonly isPlazaShared?: boolean | undefined;
 }
 
 /**

@@ -157,6 +157,7 @@ export function createNetworkState(
     keyring,
     bootstrapPeers,
     mayBeVisitor: ports.mesh.mayBeVisitor,
+    isPlazaShared: () => ports.mesh.relayStatus?.()?.isPlazaShared === true,
     isIsolated: () => !villageRulesOf(ports.mesh).mayHaveGoNaras,
   });
   const eventListeners = createListeners<SyncEvent>(log);

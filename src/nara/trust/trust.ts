@@ -160,6 +160,8 @@ export interface TrustDeps {
   bootstrapPeers(): readonly BootstrapPeer[];
   /** Returns whether no Go nara can reach this nara's village. */
   isIsolated(): boolean;
+  /** See `RelayStatus`. */
+  isPlazaShared?(): boolean;
   /** See `MeshTransport`. */
   readonly mayBeVisitor?: ((name: string) => boolean) | undefined;
   onlineMinutesOf(name: string): number;
@@ -176,6 +178,7 @@ export function createTrust({
   keyring,
   bootstrapPeers,
   isIsolated,
+  isPlazaShared,
   mayBeVisitor,
   onlineMinutesOf,
   daysKnownOf,
@@ -226,8 +229,10 @@ export function createTrust({
     policy() {
       const [first] = bootstrapPeers();
       if (first === undefined) return policies.standalone;
-      if (tierOf(me) !== "bootstrap")
-        return (isIsolated() ? isolatedPolicies : policies).bootstrapped;
+      if (tierOf(me) !== "bootstrap") {
+        const policy = (isIsolated() ? isolatedPolicies : policies).bootstrapped;
+        return isPlazaShared?.() ? { ...policy, howdyReplies: "sampled" } : policy;
+      }
       if (!isIsolated()) return policies.bootstrapPeer;
       return first.name === me
         ? isolatedPolicies.firstBootstrapPeer

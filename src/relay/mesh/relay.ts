@@ -43,6 +43,8 @@ import { createRoutes } from "./routes.ts";
 import { startSession, type TunnelHooks } from "./tunnel-session.ts";
 
 export interface RelayDeps extends RelayContext {
+  /** See `RelayStatus`. */
+  readonly isPlazaShared?: boolean;
   readonly clientIps: ClientIps;
   readonly rules: RequestRules;
   readonly blocklist: Blocklist;
@@ -122,6 +124,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     ...outside.status(),
     broker: deps.uplink?.health(),
     isSigningOff,
+    isPlazaShared: deps.isPlazaShared || undefined,
   });
   const connected = createConnectedNaras({ ...deps, endpoint, status });
   const tunnelledNaras = () =>

@@ -259,7 +259,9 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
       outageReason,
       onSubscribed: (topic) => [
         ...(tcp?.recentMessagesOn(topic) ?? []).map((text) => ({ topic, payload: utf8(text) })),
-        ...(greeter?.subscribed(topic) ?? []),
+        ...(greeter?.subscribed(topic) ?? []).filter(
+          (it) => !isFromErased(it.topic, sendersOf(it.payload)),
+        ),
       ],
       onRejected(action, reason) {
         metrics.countRejection(reason);

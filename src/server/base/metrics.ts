@@ -159,7 +159,7 @@ export function createMetrics(): Metrics {
         else gauge.set(value);
       }
       for (const gauge of [entries, usage, meshState, roundTrips]) gauge.reset();
-      const { mesh: state, isSigningOff: _, ...paths } = sample.relay;
+      const { mesh: state, isSigningOff: _, isPlazaShared: __, ...paths } = sample.relay;
       meshState.set({ state }, 1);
       for (const [path, health] of Object.entries(paths))
         if (health !== undefined) roundTrips.set({ path, health }, 1);

@@ -24,7 +24,8 @@ export const limitsOf = ({ kind }: VillageId) =>
 export interface VillagePlazaDeps extends PlazaDeps {
   readonly store: Store;
   readonly erasures: NaraSet;
-  hasBootstrapPeers(village: VillageId): boolean;
+  /** Whether the server has residents, and all clients of a plaza are its own. */
+  readonly routesGreetings: boolean;
 }
 
 export function createVillagePlaza(
@@ -55,7 +56,7 @@ export function createVillagePlaza(
     limits: limitsOf(village),
     audience,
     mayHaveGoNaras,
-    routesGreetings: deps.hasBootstrapPeers(village),
+    routesGreetings: deps.routesGreetings && audience === "visitors",
     uplink,
     willStorage: createStoredWills(deps, labelOf(village)),
     isFromErased,

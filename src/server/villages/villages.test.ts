@@ -40,7 +40,7 @@ function createServers() {
       quotaOf: createNameQuotas(clock),
       blocklist: emptyBlocklist,
       occupancy: createOccupancy(clock, bus),
-      hasBootstrapPeers: () => true,
+      routesGreetings: false,
       uplinkOf: (village) => openBridge(bus, labelOf(village)),
     });
     villages.startHosting(async (village) => {

@@ -206,7 +206,9 @@ export function createHost(deps: HostDeps): Host {
 
   deps.time?.onChange(({ isFirstResponse }) => {
     sendStateToAll();
-    if (isFirstResponse && runner.nara().ok) void runner.enqueue(runner.restart);
+    // The check is queued too, because a nara that is being launched may have read the wrong time.
+    if (isFirstResponse)
+      void runner.enqueue(async () => (runner.nara().ok ? runner.restart() : undefined));
   });
   deps.storage.onState(sendStateToAll);
   deps.capabilities.onChange(sendStateToAll);

@@ -169,10 +169,10 @@ export function createSubscription(deps: SubscriptionDeps, peer: string): Subscr
     const page = await (ahead.page ?? request(cursor));
     ahead.page = undefined;
     if (!page.ok) return false;
-    // The link stays busy while this page is verified.
-    if (bodies && page.value.has_more) ahead.page = request(page.value.cursor);
     const events = unpackEvents(page.value.events);
     if (page.value.has_more && !events.length && !page.value.ids?.length) return false;
+    // The link stays busy while this page is verified.
+    if (bodies && page.value.has_more) ahead.page = request(page.value.cursor);
     const { epoch, start, window_time } = page.value.cursor;
     pageStart = epoch === cursor.epoch ? cursor : { ...initialCursor, epoch, start, window_time };
     interests = page.value.interests ?? [];

@@ -336,7 +336,10 @@ export function createAnnouncer(
     endReadOnly() {
       if (!canSend()) return;
       heartbeats.sendFirst();
-      nara.after(holdAfterHeartbeatMs, sendHeyThere);
+      nara.after(holdAfterHeartbeatMs, () => {
+        sendHeyThere();
+        newspapers.start();
+      });
     },
     omitChau() {
       omitsChau = true;

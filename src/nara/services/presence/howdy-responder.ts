@@ -46,6 +46,9 @@ const maxEarlierReplies = 3;
  */
 const recountAfterMs = 200;
 
+/** A newcomer of ours passes for a Go nara until its first newspaper, which has arrived by then. */
+const identifyMs = 2000;
+
 /** A timer that fires later than this indicates that the machine was suspended or overloaded. */
 const maxTimerLateMs = 500;
 
@@ -270,7 +273,11 @@ export function createHowdyResponder(
           ? planFirstReply(random.fraction())
           : planReply({ onlineCount: onlineCount(), heyTheresBetween, ageMs }, random);
       const greeting = coordinator.startGreeting(target, nowMs, suppressAfter, ageMs);
-      scheduleReply(greeting, delayMs + (yieldsToGoNaras(target) ? goHowdyMs : 0));
+      const waitMs = yieldsToGoNaras(target) ? goHowdyMs : 0;
+      scheduleReply(
+        greeting,
+        delayMs + Math.max(waitMs, replies() === "go-naras" ? identifyMs : 0),
+      );
     },
     introduceMyself(to: string): void {
       // Go naras learn a nara's id from its howdy, but never from its hey_there

@@ -48,6 +48,7 @@ import type { OwnState } from "./own-state.ts";
  * sign, and Sybil identities can say chau at any rate.
  */
 const goodbyesPerMinute = 60;
+const maxEarly = { count: 200, ageMs: 60_000 };
 
 export function handleMessages(
   nara: ServiceContext,
@@ -60,8 +61,13 @@ export function handleMessages(
   const { me, clock, directory, keyring, ledger, lives } = nara;
   const { peers } = nara.mesh;
   const replayDetector = createReplayDetector();
+  /** A plaza replays newspapers before a returning nara has learnt that their authors are back. */
+  const early = new BoundedMap<string, { message: Message<Newspaper>; atMs: number }>(
+    maxEarly.count,
+  );
   const startTimeVotes = createStartTimeVotes();
   const goodbyeBudget = new TokenBucket(perMinute(goodbyesPerMinute), clock);
+  const isReplayed = (): boolean => nara.trust.policy().howdyReplies === "go-naras";
   const nowMs = (): number => msOf(clock.nowNs());
 
   const isLive = ({ tsNs }: SyncEvent, { source }: EventArrival): boolean =>
@@ -201,6 +207,7 @@ export function handleMessages(
     if (isLatest && acceptsReplayableEvidence(from)) lives.recordContact(from, nowMs());
     if (lives.lifeOf(from).online !== "ONLINE") {
       if (neighbourhood.get(from) === undefined) replayDetector.forget(from);
+      if (isReplayed()) early.set(from, { message, atMs: clock.monotonicMs() });
       nara.drop(message, "stale");
       return;
     }
@@ -208,6 +215,7 @@ export function handleMessages(
     // and is the only message that may set the nickname. An empty flair states nothing, because
     // a Go nara's first newspaper after a start has none.
     const { flair, nickname } = status;
+    early.delete(from);
     offerStatus(from, { ...appearanceIn(status), nickname, ...(flair && { flair }) });
     updateStatus(from, status.meshIp, ({ status: { publicKey } }) => ({
       ...mergeStatus({ ...zeroStatus, observations: null, publicKey }, withCheckedTrend(status)),
@@ -236,6 +244,13 @@ export function handleMessages(
       detach(nara.mesh.locate(name), nara.log);
   });
 
+  neighbourhood.onSighting(({ after: { name } }) => {
+    const { message, atMs = 0 } = early.get(name) ?? {};
+    early.delete(name);
+    if (message && clock.monotonicMs() - atMs < maxEarly.ageMs)
+      nara.after(0, () => onNewspaper(message));
+  });
+  nara.keyring.onKeyForgotten((name) => early.delete(name));
   neighbourhood.onForgotten(replayDetector.forget);
   nara.on(heyThere, onHeyThere);
   nara.on(howdy, (message) => {
