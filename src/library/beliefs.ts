@@ -3,6 +3,7 @@
 import { admitLedgerEvent } from "../app/activity/shown-activity.ts";
 import type { Judge } from "../app/gate/gate.ts";
 import type { Admitted } from "../app/gate/shown.ts";
+import { admitScores } from "../app/outputs/beliefs.ts";
 import { admitNamed } from "../app/outputs/naras.ts";
 import { resultRules } from "../app/outputs/results.ts";
 import { listCloutMoments } from "../app/services/own-clout/clout-history.ts";
@@ -35,6 +36,8 @@ import { presenceService } from "../nara/services/presence/presence.ts";
  */
 export interface NaraBeliefs {
   readonly name: string;
+  /** The name that its owner has chosen, or "". */
+  readonly nickname: string;
   /** `OFFLINE` after a chau, and `MISSING` after a long silence. */
   readonly online: OnlineState | undefined;
   readonly firstSeenAtMs: number | undefined;
@@ -89,8 +92,10 @@ export interface Opinion {
   readonly points: number | undefined;
 }
 
-export const admitBeliefs = (beliefs: NaraBeliefs, judge: Judge) =>
-  admitNamed(beliefs, judge, { aura: judge.authorOf(beliefs).appearance.aura });
+export function admitBeliefs(beliefs: NaraBeliefs, judge: Judge) {
+  const { appearance, nickname } = judge.authorOf(beliefs);
+  return admitNamed(beliefs, judge, { aura: appearance.aura, nickname });
+}
 
 /** Uptime grows and clout decays without any event. */
 const refreshIntervalMs = 10_000;
@@ -104,10 +109,16 @@ export const beliefsService = builtInService({
     const { clock, ledger, lives, projections } = nara;
     const cloutReports = createCloutReports(nara);
 
+    const nicknameOf = (name: string): string =>
+      name === nara.me.name
+        ? nara.settings.preferences.nickname
+        : (nara.directory.appearanceOf(name)?.nickname ?? "");
+
     const derivedBeliefs = (name: string) => {
       const { summary, uptimeMs, uncertainty } = foldInput(lives.inputOf(name));
       return {
         name,
+        nickname: nicknameOf(name),
         online: summary.online,
         firstSeenAtMs: summary.startMs || undefined,
         lastSeenAtMs: summary.lastSeenMs || undefined,
@@ -169,9 +180,11 @@ export const beliefsService = builtInService({
         if (typeof name !== "string") throw new TypeError("The name must be a string.");
         return resultRules.listCloutMoments(listCloutMoments(name, judge, nara), judge);
       },
-      cloutAt(atMs: number) {
+      cloutAt(atMs: number, judge: Judge) {
         if (!Number.isFinite(atMs)) throw new TypeError("The time must be in Unix milliseconds.");
-        return listScoresAt(atMs, nara).sort((a, b) => b.points - a.points);
+        return admitScores(listScoresAt(atMs, nara), judge)
+          .map((it) => ({ ...it, nickname: judge.authorOf(it).nickname(nicknameOf(it.name)) }))
+          .sort((a, b) => b.points - a.points);
       },
       start() {
         nara.every(() => refreshIntervalMs, refresh);

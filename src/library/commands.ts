@@ -6,6 +6,7 @@
 import type { GameResult, Hand } from "../app/base/hands.ts";
 import type { FriendMessageView, InvitationView, NaraCard } from "../app/view/view.ts";
 import type { Result } from "../nara/base/result.ts";
+import type { Stamp } from "../nara/events/gestures.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct-delivery.ts";
 import type { Note } from "../nara/services/stash/note.ts";
@@ -62,9 +63,17 @@ export interface NaraCommands {
   play(name: string, hand: Hand): Promise<Result<GameResult, NaraError>>;
   /**
    * Sends a public postcard around the village, and resolves with its id. The `postcard` event
-   * reports its return. Only one postcard in four hours earns clout.
+   * reports its return. Only one postcard in four hours earns clout. The village also keeps this nara's
+   * three latest postcards for a week, as `view().keptPostcards` shows.
    */
   sendPostcard(text: string): Promise<Result<string, NaraError>>;
+  /**
+   * Answers a kept postcard with a stamp, and succeeds once that is stored. A second stamp replaces the
+   * first. After the error `unconfirmed`, the nara keeps trying while it runs.
+   */
+  stampPostcard(id: string, stamp: Stamp): Promise<Result<void, NaraError>>;
+  /** Takes one of this nara's kept postcards back, and succeeds once that is stored. */
+  withdrawPostcard(id: string): Promise<Result<void, NaraError>>;
 
   /**
    * Replaces the nara's private note. A conflicting version stays, unless `replaces` lists it.

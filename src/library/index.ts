@@ -3,6 +3,7 @@
  *
  * @module nara-tab
  */
+
 import type { Service } from "../nara/runtime/service.ts";
 import { browserPlatform } from "./browser-platform.ts";
 import { createNaraOn } from "./create-nara.ts";
@@ -51,6 +52,11 @@ export type {
 export type { NaraCard } from "../app/services/friends/mail.ts";
 export type { MailboxState } from "../app/services/friends/mailbox.ts";
 export type { Pats } from "../app/services/friends/pats.ts";
+export type {
+  KeptPostcard,
+  KeptPostcardsView,
+  PostcardStamp,
+} from "../app/services/kept-postcards/kept-postcards.ts";
 export type { CloutDeed, CloutMoment } from "../app/services/own-clout/clout-history.ts";
 export type { Score } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { RestoreState, SyncState, SyncView } from "../app/services/user-data/device-sync.ts";
@@ -98,6 +104,7 @@ export {
   type ValueOf,
 } from "../nara/codec/go-types.ts";
 export type { EventFacts, EventType, Participants } from "../nara/events/event-facts.ts";
+export type { Stamp } from "../nara/events/gestures.ts";
 export type { EventKindName } from "../nara/events/sync-event.ts";
 export type { Coordinate } from "../nara/identity/barrio.ts";
 export type { NaraKind } from "../nara/identity/nara-kind.ts";

@@ -12,7 +12,7 @@ import {
 } from "../app/base/app-ports.ts";
 import { hpke } from "../app/base/hpke.ts";
 import type { ServerApi } from "../app/base/server-api.ts";
-import { admitScores, admitTrace } from "../app/outputs/beliefs.ts";
+import { admitTrace } from "../app/outputs/beliefs.ts";
 import { admitOutput, each, viewRules } from "../app/outputs/outputs.ts";
 import { resultRules } from "../app/outputs/results.ts";
 import { appearancesService } from "../app/services/appearances.ts";
@@ -380,7 +380,7 @@ export function createLibraryNara<Custom extends Service>(
     follow: runtime.follow,
     explainClout: (name) => runtime.apiOf(beliefsService).explainClout(name, gate.open()),
     cloutHistory: (name) => runtime.apiOf(beliefsService).cloutHistory(name, gate.open()),
-    cloutAt: (atMs) => admitScores(runtime.apiOf(beliefsService).cloutAt(atMs), gate.open()),
+    cloutAt: (atMs) => runtime.apiOf(beliefsService).cloutAt(atMs, gate.open()),
     on(name: Subject, listener: Listener) {
       events.subscribe(name, { listener, isOnce: false });
       return controls;

@@ -4,6 +4,7 @@
  */
 
 import type { Activity } from "../app/activity/activity.ts";
+import type { KeptPostcardsView } from "../app/services/kept-postcards/kept-postcards.ts";
 import type {
   FriendsView,
   MeView,
@@ -37,6 +38,8 @@ export interface NaraView {
   readonly friends: FriendsView;
   /** The postcards that this nara has sent or forwarded. */
   readonly postcards: PostcardsView;
+  /** The postcards that the village has kept from the last week. */
+  readonly keptPostcards: KeptPostcardsView;
   /** The results of the games that this nara has started with `play`. */
   readonly games: Score;
   /** Recent activity in the village, oldest first. */

@@ -108,7 +108,9 @@ export interface NaraControls<View = NaraView> extends EventReader {
    * Returns the clout of every nara that had any at a time, highest first. It is replayed from the
    * events that this nara remembers.
    */
-  cloutAt(atMs: number): readonly { readonly name: string; readonly points: number }[];
+  cloutAt(
+    atMs: number,
+  ): readonly { readonly name: string; readonly nickname: string; readonly points: number }[];
   /** Adds a listener. Add it before `start`, so that it misses no event. */
   on<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
   /**

@@ -26,6 +26,10 @@ import {
 import { friendsService } from "../app/services/friends/friends.ts";
 import { toMessageView } from "../app/services/friends/friends-view.ts";
 import { gateService, type NaraGate } from "../app/services/gate.ts";
+import {
+  type KeptPostcard,
+  keptPostcardsService,
+} from "../app/services/kept-postcards/kept-postcards.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import type { FriendMessageView, NaraCard, PostcardHop } from "../app/view/view.ts";
@@ -60,6 +64,11 @@ export interface NaraEvents {
   letter: LetterEvent;
   /** A postcard has passed through this nara, or one of its own has returned. */
   postcard: PostcardEvent;
+  /**
+   * The village keeps a postcard of another nara. After each start, this is also emitted for the week's
+   * earlier cards, whose `answer` says whether this nara has stamped them. Nothing is folded.
+   */
+  keptPostcard: KeptPostcard;
   /** A friend has teased this nara, or a neighbour has done so since it was created. */
   tease: TeaseEvent;
   /** Both sides have confirmed a new friendship. */
@@ -163,16 +172,18 @@ export const eventsService = builtInService({
   needs: {
     friends: friendsService,
     gate: gateService,
+    post: keptPostcardsService,
     postcards: postcardsService,
     presence: presenceService,
     sync: deviceSyncService,
     userData: userDataService,
   },
-  setup(nara, { friends, gate, postcards, presence, sync, userData }) {
+  setup(nara, { friends, gate, post, postcards, presence, sync, userData }) {
     const emitter = createEmitter(nara);
     const mail = followMail(nara, userData, gate, emitter, friends);
     followFriends(userData, emitter, sync);
     followPostcards(nara, gate, emitter, postcards);
+    const emitKeptPostcards = followKeptPostcards(nara, gate, emitter, post);
     followNeighbours(nara, gate, emitter, presence);
     followTeases(nara, gate, emitter);
 
@@ -185,6 +196,7 @@ export const eventsService = builtInService({
     return {
       subscribe(name: Subject, subscription: Subscription): void {
         emitter.add(name, subscription);
+        if (name === "keptPostcard") emitKeptPostcards();
         void emitUnreadMail();
       },
       unsubscribe: emitter.remove,
@@ -206,6 +218,7 @@ function createEmitter(nara: ServiceContext) {
   const subscriptions: Record<keyof NaraEvents, Set<Subscription>> = {
     letter: new Set(),
     postcard: new Set(),
+    keptPostcard: new Set(),
     tease: new Set(),
     friend: new Set(),
     neighbour: new Set(),
@@ -350,6 +363,36 @@ function followPostcards(
     knownIds = new Set([...current.carriedCards, ...home].map(({ id }) => id));
     for (const postcard of added) void emitter.emit("postcard", postcard);
   });
+}
+
+/** Returns a function that emits the cards which no listener has had yet. */
+function followKeptPostcards(
+  nara: ServiceContext,
+  gate: NaraGate,
+  emitter: NaraEmitter,
+  post: ApiOf<typeof keptPostcardsService>,
+): () => void {
+  let knownIds = new Set<string>();
+  let isDue = false;
+  const emitNew = (): void => {
+    isDue = false;
+    const current = post.views.keptPostcards();
+    // Until all events have arrived, a card may lack this nara's own earlier stamp.
+    if (!current.isLoaded || !emitter.hasListeners("keptPostcard")) return;
+    const added = viewRules
+      .keptPostcards(current, gate.open())
+      .cards.filter(({ id, from }) => !knownIds.has(id) && from.key !== nara.me.publicKey);
+    knownIds = new Set(current.cards.map(({ id }) => id));
+    for (const { foldedMessage, ...card } of added.reverse())
+      void emitter.emit("keptPostcard", { ...card, message: foldedMessage ?? card.message });
+  };
+  const schedule = (): void => {
+    if (isDue || !emitter.hasListeners("keptPostcard")) return;
+    isDue = true;
+    nara.after(0, emitNew);
+  };
+  post.onChange(schedule);
+  return schedule;
 }
 
 function followNeighbours(

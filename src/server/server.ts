@@ -268,6 +268,7 @@ async function startComponents(
       removals,
       recentGuests,
       findNara: appearances.find,
+      findNickname: appearances.findNickname,
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
     }),
     pages: createServerPages(builtPage, {

@@ -8,6 +8,8 @@ export const allCapabilities = [
   "mesh",
   /** Users can meet residents. */
   "residents",
+  /** Residents store postcards for a week, whatever happens to the server. */
+  "kept-postcards",
   /** Mail waits for a friend who is offline. */
   "mailboxes",
   /** The encrypted user data and souls are stored durably, which recovery requires. */

@@ -74,9 +74,15 @@ function chooseName(
 }
 
 /** Returns the display name for other websites, which never show a nickname. */
-export const publicName = ({ name, character, publicKey }: NamedNara): ShownName =>
+export const publicName = ({
+  name,
+  character,
+  publicKey,
+  isAtHome,
+  nickname,
+}: NamedNara & { readonly isAtHome?: true }): ShownName =>
   displayName(
-    { name, character, publicKey },
+    { name, character, publicKey, nickname: isAtHome && nickname },
     indexNames(characters.map((played) => ({ name: "", character: played }))),
   );
 

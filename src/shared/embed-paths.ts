@@ -7,6 +7,8 @@ export interface EmbedSubject {
   readonly key?: string | undefined;
   /** The host name of the website on which the reader is. */
   readonly site?: string | undefined;
+  /** For `news`: the site on which the nara is shown, whether or not its owner has listed that. */
+  readonly on?: string | undefined;
   readonly look?: "bare" | undefined;
   /** Omits the link of an iframe. */
   readonly link?: "none";
@@ -35,13 +37,14 @@ const paths = {
 
 export function embedPathOf(
   part: keyof typeof paths,
-  { name, key, site, look, link }: EmbedSubject,
+  { name, key, site, on, look, link }: EmbedSubject,
 ): string {
   const path = paths[part].replace("*", () => encodeURIComponent(name));
   const query = String(
     new URLSearchParams({
       ...(key && { key }),
       ...(site && { site }),
+      ...(on && { on }),
       ...(look && { look }),
       ...(link && { link }),
     }),

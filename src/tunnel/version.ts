@@ -9,7 +9,7 @@
  * Increment it with any change that the previous release would misread, or lacks: to the handshake,
  * the frames, the server API or our extensions of the mesh, such as the changes feed.
  */
-export const tunnelVersion = 5;
+export const tunnelVersion = 6;
 
 /** The parameter of the tunnel's URL in which a nara states its version. */
 export const versionParameter = "version";

@@ -133,6 +133,8 @@ const patsSchema = v.object({
   /** The ids of sites that are no longer listed. */
   removed: upTo(apiLimits.removedSites, tokenSchema),
   tallies: upTo(apiLimits.sites + apiLimits.removedSites + 1, tallySchema),
+  /** Whether the sites show the nara's nickname. The latest choice wins. */
+  nickname: v.optional(v.object({ isShown: v.boolean(), atMs: timeSchema })),
 });
 
 export const apiMethods = {

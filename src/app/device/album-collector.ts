@@ -4,6 +4,10 @@ import type { Cancel } from "../../nara/base/ports.ts";
 import { type Activity, isOneOf } from "../activity/activity.ts";
 import { findRepliedCardId } from "../activity/journeys.ts";
 import type { CharacterId } from "../base/characters.ts";
+import {
+  keptPostcardsService,
+  type PostcardStamp,
+} from "../services/kept-postcards/kept-postcards.ts";
 import { albumService } from "../services/user-data/album.ts";
 import {
   type AlbumItem,
@@ -17,6 +21,7 @@ import {
   returnedCards,
 } from "../view/album-items.ts";
 import type { BallotView, CarriedPostcard, CompletedPostcard } from "../view/view.ts";
+import type { NaraView } from "../view/view-parts.ts";
 import type { ViewableNara } from "../view/viewable-nara.ts";
 
 /** The postcards of each character that address nobody in particular, as residents send them. */
@@ -29,11 +34,15 @@ type ResidentNews = Readonly<Record<CharacterId, readonly string[]>>;
  *   failed write is repeated
  */
 export function collectAlbumItems(
-  nara: Pick<ViewableNara<typeof albumService>, "runtime" | "view" | "watch" | "listCheckpoints">,
+  nara: Pick<
+    ViewableNara<typeof albumService | typeof keptPostcardsService>,
+    "runtime" | "view" | "watch" | "listCheckpoints"
+  >,
   news: ResidentNews,
   onStorageChange: (listener: () => void) => Cancel,
 ): Cancel {
   const album = nara.runtime.apiOf(albumService);
+  const post = nara.runtime.apiOf(keptPostcardsService);
   let lastFingerprint = "";
 
   const collect = async (): Promise<void> => {
@@ -51,16 +60,18 @@ export function collectAlbumItems(
         view,
       ),
       ...view.postcards.carriedCards.flatMap((card) => newsItemOf(card, news, view) ?? []),
+      ...listStampItems(post.listOwnStamps(), stored, view),
       ...requested.map((checkpoint) => createCheckpointItem(checkpoint, view)),
     ]);
   };
 
   const subscriptions = [
     onStorageChange(() => void collect()),
-    nara.watch(({ activities, checkpoints }) => {
+    nara.watch(({ activities, checkpoints, keptPostcards }) => {
       const fingerprint = activities ? fingerprintOf(activities) : lastFingerprint;
       const hasCheckpoint = requestedCheckpointId(checkpoints?.ballot ?? null) !== undefined;
-      if (fingerprint === lastFingerprint && !hasCheckpoint) return;
+      const hasStamps = keptPostcards !== undefined && post.listOwnStamps().length > 0;
+      if (fingerprint === lastFingerprint && !hasCheckpoint && !hasStamps) return;
       lastFingerprint = fingerprint;
       void collect();
     }),
@@ -119,6 +130,36 @@ export const albumItemsFromActivities = (
     // postcard's text.
     return cardId === undefined ? [] : createStampItem(cardId, activity.atMs, "", reply, view);
   });
+
+/** Album items are permanent, and keys are free. */
+const maxStampsPerCard = 100;
+
+/** Creates the items for the stamps on the user's kept postcards. A carrier's direct reply has the same id. */
+function listStampItems(
+  stamps: readonly (PostcardStamp & { readonly journeyId: string })[],
+  stored: readonly AlbumItem[],
+  view: AlbumNaras & Pick<NaraView, "keptPostcards">,
+): AlbumItem[] {
+  const sent = [
+    ...returnedCards(albumItemsOf(stored, view.me.id), []).map(({ id }) => id),
+    ...view.keptPostcards.cards.flatMap((it) =>
+      it.from.name === view.me.name ? it.journeyId : [],
+    ),
+  ];
+  return [...new Set(sent)].flatMap((id) => {
+    const answers = stamps.filter(({ journeyId }) => journeyId === id);
+    if (answers.length === 0) return [];
+    const known = new Set(
+      stored.flatMap((item) => (item.id.startsWith(`stamp ${id} `) ? item.id : [])),
+    );
+    return answers
+      .map(({ name, stamp, atMs }) =>
+        createStampItem(id, atMs, "", { from: name, to: view.me.name, stamp }, view),
+      )
+      .filter((item) => !known.has(item.id))
+      .slice(0, Math.max(0, maxStampsPerCard - known.size));
+  });
+}
 
 /** Creates the item for a character's news. Returns undefined for any other card, such as a welcome. */
 export function newsItemOf(

@@ -6,7 +6,7 @@
 import type { CommandsOf, ResultsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import type { ProtocolService } from "../../nara/services/service-list.ts";
 import { admitActivity, mentionEach } from "../activity/shown-activity.ts";
-import { admitCarriedCard, admitOwnCard } from "../activity/shown-postcards.ts";
+import { admitCarriedCard, admitKeptCard, admitOwnCard } from "../activity/shown-postcards.ts";
 import type { eventFilesService } from "../device/event-files.ts";
 import type { ownNameService } from "../device/own-name.ts";
 import type { pageCacheService } from "../device/page-cache.ts";
@@ -81,6 +81,7 @@ export const viewRules: OutputRules<View> = {
       home: (cards) => each(admitOwnCard)(cards, judge),
       carriedCards: (cards) => each(admitCarriedCard)(cards, judge),
     }),
+  keptPostcards: (post, judge) => admit(post, { cards: (all) => each(admitKeptCard)(all, judge) }),
   checkpoints: (checkpoints, judge) =>
     admit(checkpoints, {
       ballot: (ballot) =>

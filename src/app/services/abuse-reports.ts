@@ -27,7 +27,7 @@ const selectionSchema = v.variant("type", [
   v.object({ type: v.literal("letter"), id: tokenSchema }),
   /** `signedCard` is the postcard's JSON, including its signature. */
   v.object({ type: v.literal("postcard"), signedCard: v.string() }),
-  /** A tease or gossip, whose reason can be any text. */
+  /** A kept postcard, or a tease or gossip, whose reason can be any text. */
   v.object({ type: v.literal("event"), id: v.string() }),
   v.object({ type: v.literal("profile") }),
   /** A postcard or an event from before a block. */

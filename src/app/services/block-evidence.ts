@@ -2,11 +2,12 @@
  * What a nara wrote before the user blocked it, so that the user can still report that. Letters are
  * user data anyway. Postcards and events are only in memory, so the latest are stored with the block.
  */
+
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { cleanText } from "../../nara/codec/written-text.ts";
 import { hasQuips } from "../../nara/events/quips.ts";
-import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
+import { encodeSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import type { ServiceContext } from "../../nara/runtime/service.ts";
 import type { CarriedPostcard } from "../../nara/services/postcards/postcards-view.ts";
 import type { AppPorts } from "../base/app-ports.ts";
@@ -15,6 +16,7 @@ import { collection } from "../user-data/records.ts";
 import { changedAtMs, type UserData } from "../user-data/user-data.ts";
 import { blockedNaras, findFriend, isBlocked } from "./friends/contacts.ts";
 import { messageRecordId, messages } from "./friends/conversations.ts";
+import { keptTextOf } from "./kept-postcards/post-events.ts";
 
 const keptSchema = v.object({
   id: v.string(),
@@ -57,11 +59,10 @@ export function keepEvidence(nara: Context, listCards: () => readonly CarriedPos
     const held =
       keyring.keyOf(name) === key ? [...ledger.about(name), ...nara.ignoredEvents.all()] : [];
     const events = held.flatMap((event): Kept[] => {
-      if (event.kind !== "social" || event.emitter !== name) return [];
-      const { type, reason } = event.payload;
-      if ((type !== "tease" && type !== "gossip") || hasQuips(reason)) return [];
+      const text = event.emitter === name ? freeTextOf(event) : undefined;
+      if (text === undefined || cards.some((card) => card.text === text)) return [];
       const signed = { type: "event", signedEvent: encodeSyncEvent(event) } as const;
-      return [{ id: event.id, atMs: msOf(event.tsNs), text: cleanText(reason), signed }];
+      return [{ id: event.id, atMs: msOf(event.tsNs), text: cleanText(text), signed }];
     });
     const blockedAtMs = changedAtMs(userData, blockedNaras, key) ?? 0;
     return newestFirst([...cards, ...events])
@@ -81,6 +82,12 @@ export function keepEvidence(nara: Context, listCards: () => readonly CarriedPos
       }
     }),
   );
+}
+
+function freeTextOf(event: SyncEvent): string | undefined {
+  if (event.kind !== "social") return keptTextOf(event);
+  const { type, reason } = event.payload;
+  return (type === "tease" || type === "gossip") && !hasQuips(reason) ? reason : undefined;
 }
 
 export function listEvidence(userData: UserData, key: string): readonly Evidence[] {

@@ -22,6 +22,7 @@ import { presentsService } from "./dreams/presents.ts";
 import { friendsService } from "./friends/friends.ts";
 import { patsService } from "./friends/pats.ts";
 import { gateService } from "./gate.ts";
+import { keptPostcardsService } from "./kept-postcards/kept-postcards.ts";
 import { memoryService } from "./memory/memory.ts";
 import { naraCacheService } from "./nara-cache.ts";
 import { notificationsService } from "./notifications.ts";
@@ -51,6 +52,7 @@ export const basicServices = [
 
 export const userDataServices = [
   appearancesService,
+  keptPostcardsService,
   deviceSyncService,
   storedNoteService,
   preferencesService,

@@ -176,6 +176,10 @@ export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattines
   /** The story character, if the nara is a resident of this server. */
   readonly character?: CharacterId | undefined;
   readonly isOnline: boolean;
+  /** Set on a site that its owner has listed. `isOnline` is then true, and says nothing about the owner. */
+  readonly isAtHome?: true;
+  /** Only on such a site, and only if the owner has chosen that. */
+  readonly nickname?: string | undefined;
   /** Null if unknown. */
   readonly lastAction: LastAction | null;
   /** The median opinion of its village's residents, rounded to a tenth. Absent if none of them knows the nara. */

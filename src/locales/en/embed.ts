@@ -15,6 +15,8 @@ export const frame = {
   notMet: "No one here has met this nara yet.",
   noConnection: "No connection.",
   asleep: "asleep",
+  /** On its owner's site, whether or not the owner is online. */
+  atHome: "lives here",
   visit: "Visit",
   sayHello: "Say hello",
   helloSent: "You said hello.",
@@ -47,6 +49,8 @@ export const frame = {
  */
 export const village = {
   starting: "Looking for other readers…",
+  guestsThisWeek: (count: number, mayBeMore: boolean) =>
+    `1 reader here, ${count}${mayBeMore ? "+" : ""} this week`,
   guestsHere: (count: number) => (count === 1 ? "1 reader here" : `${count} readers here`),
   you: "You",
   yourNaraNamed: (name: ShownName) => phrase`${name}, your nara`,

@@ -31,6 +31,8 @@ export const errors = {
   "no-way-home": "Postcards can't get back to you right now. Try again in a minute.",
   "no-carrier": "No one can carry a postcard right now. Try again in a minute.",
   "postcard-not-taken": "No one took your postcard. Try again in a minute.",
+  unconfirmed:
+    "The village hasn't confirmed that yet. Your nara keeps trying while this page is open.",
   "forgotten-postcard": "That postcard is no longer available. Pick another one.",
 
   "invalid-input": "That's invalid or too large. Change it and try again.",

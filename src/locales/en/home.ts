@@ -53,6 +53,14 @@ export const birth = {
     done: "Done",
     skip: "Skip",
   },
+  postcardStep: {
+    reason: "Say hello to the village. Your postcard comes back stamped, with your first clout.",
+    action: "Write a postcard",
+  },
+  friendStep: {
+    reason: "Know somebody who'd like a nara? Friends can write letters and play.",
+    action: "Invite somebody",
+  },
 };
 
 const neighbours = (count: number): string => `${common.countInWords(count)} neighbours`;
@@ -121,6 +129,7 @@ export const diary = {
 /** The card with what other people have left for the user's nara. */
 export const missedNews = {
   title: "While you were away",
+  postcards: (count: number) => (count === 1 ? "1 postcard to read" : `${count} postcards to read`),
   gestures: {
     tease: (name: ShownName) => phrase`${name} teased you`,
     wave: (name: ShownName) => phrase`${name} waved at you`,

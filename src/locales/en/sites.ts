@@ -1,7 +1,8 @@
 /** The list of the user's websites in the embed dialog, which is loaded on demand. */
 export const sites = {
   label: "Your sites",
-  help: "On these sites your nara can host the village, and Home tells you how many readers said hello.",
+  help: "On these sites your nara is always awake, and can host the village. Home tells you how many readers said hello.",
+  showNickname: "Show my nickname on these sites",
   add: "Add site",
   remove: "Remove",
   states: {

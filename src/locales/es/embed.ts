@@ -9,6 +9,7 @@ export const frame: typeof english.frame = {
   notMet: "Aquí nadie conoce aún a este nara.",
   noConnection: "Sin conexión.",
   asleep: "durmiendo",
+  atHome: "vive aquí",
   visit: "Visitar",
   sayHello: "Di hola",
   helloSent: "Has dicho hola.",
@@ -41,6 +42,8 @@ export const frame: typeof english.frame = {
 
 export const village: typeof english.village = {
   starting: "Buscando a otros lectores…",
+  guestsThisWeek: (count, mayBeMore) =>
+    `1 lector por aquí, ${count}${mayBeMore ? "+" : ""} esta semana`,
   guestsHere: (count) => (count === 1 ? "1 lector por aquí" : `${count} lectores por aquí`),
   you: "Tú",
   yourNaraNamed: (name) => phrase`${name}, tu nara`,

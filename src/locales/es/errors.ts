@@ -21,6 +21,8 @@ export const errors: typeof english.errors = {
   "no-way-home": "Ahora mismo la postal no podría volver. Inténtalo en un minuto.",
   "no-carrier": "Ahora mismo nadie puede llevar tu postal. Inténtalo en un minuto.",
   "postcard-not-taken": "Nadie ha recogido tu postal. Inténtalo en un minuto.",
+  unconfirmed:
+    "La aldea aún no lo ha confirmado. Tu nara lo seguirá intentando mientras esta página esté abierta.",
   "forgotten-postcard": "Esa postal ya no está disponible. Elige otra.",
 
   "invalid-input": "No es válido o es demasiado grande. Cámbialo y vuelve a intentarlo.",

@@ -41,6 +41,14 @@ export const birth: typeof english.birth = {
     "in-character": "ya sabe lo que le gusta",
   },
   skip: "Saltar la animación",
+  postcardStep: {
+    reason: "Saluda a la aldea. Tu postal volverá sellada, y con tu primera fama.",
+    action: "Escribir una postal",
+  },
+  friendStep: {
+    reason: "¿Conoces a alguien que quiera un nara? Los amigos pueden escribirse y jugar.",
+    action: "Invitar a alguien",
+  },
   namePrompt: {
     question: "¿Cómo quieres que llamen a tu nara?",
     placeholder: "Apodo",
@@ -116,6 +124,7 @@ export const diary: typeof english.diary = {
 const { duration } = common;
 
 export const missedNews: typeof english.missedNews = {
+  postcards: (count) => (count === 1 ? "1 postal por leer" : `${count} postales por leer`),
   title: "Mientras no estabas",
   gestures: {
     tease: (name) => phrase`${name} te hizo una broma`,

@@ -19,7 +19,9 @@ const tease = (actor: english.Who, target: english.Who): Phrase =>
 const neighbours = (count: number): string => `${countInWords(count)} vecinos`;
 
 export const scene: typeof english.scene = {
-  introduction: "Este es tu nara.",
+  introduction:
+    "Este es tu nara: una criaturita que conoce a las de otras personas y se gana una reputación.",
+  resident: "residente",
   givePat: "Acarícialo.",
   plant: "La planta de tu nara",
   tomorrow: {

@@ -2,7 +2,8 @@ import type * as english from "../en/sites.ts";
 
 export const sites: typeof english.sites = {
   label: "Tus sitios",
-  help: "En estos sitios tu nara puede ser el anfitrión de la aldea, y en Inicio verás cuántos lectores saludaron.",
+  help: "En estos sitios tu nara siempre está despierto y puede ser el anfitrión de la aldea. En Inicio verás cuántos lectores saludaron.",
+  showNickname: "Mostrar mi apodo en estos sitios",
   add: "Añadir sitio",
   remove: "Quitar",
   states: {

@@ -9,4 +9,9 @@
  */
 export const stamps = ["🌟", "🎉", "🚀", "💫", "✨", "🌈", "🎊", "💖", "🌸", "🔥"] as const;
 
+/**
+ * An emoji with which a nara marks or answers a postcard.
+ *
+ * @category View
+ */
 export type Stamp = (typeof stamps)[number];

@@ -5,6 +5,7 @@
  *
  * The author's key travels with the event, so that it can be verified after the author has left.
  */
+import { maxStringBytes } from "../base/limits.ts";
 import { goString } from "../codec/go-format.ts";
 import { omitEmpty, safeInt, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { utf8Length } from "../codec/utf8.ts";
@@ -25,8 +26,19 @@ const payload = struct({
 
 export type ServicePayload = ValueOf<typeof payload>;
 
-/** The maximum of {@link sizeOfData}. An event then fits a slot of the changes feed. */
+/**
+ * The kinds in which a village keeps its postcards (app/services/kept-postcards). Unlike those of custom
+ * services, they expire, have a share of the ledger of their own, and are fetched last.
+ */
+export const postKinds = { card: "nara:postcard", stamp: "nara:stamp" } as const;
+export const isPostKind = (kind: string): boolean =>
+  kind === postKinds.card || kind === postKinds.stamp;
+export const postTtlMs = 7 * 86_400_000;
+
+/** The maximum of {@link sizeOfData} for a custom service. */
 export const maxDataBytes = 2048;
+export const maxDataBytesOf = (kind: string): number =>
+  kind === postKinds.card ? maxStringBytes : maxDataBytes;
 
 /** Returns the size in bytes that a service's payload takes on the wire, where it is escaped. */
 export const sizeOfData = (data: string): number => utf8Length(goString(data));
@@ -44,7 +56,8 @@ export const serviceEvent = eventKind("service", {
   validate(p) {
     if (!isServiceKindName(p.kind)) return "kind is not a valid name";
     if (p.author === "") return "author must not be empty";
-    return sizeOfData(p.data) > maxDataBytes ? `data exceeds ${maxDataBytes} bytes` : undefined;
+    const maxBytes = maxDataBytesOf(p.kind);
+    return sizeOfData(p.data) > maxBytes ? `data exceeds ${maxBytes} bytes` : undefined;
   },
   longField: "data",
   actor: (p) => p.author,

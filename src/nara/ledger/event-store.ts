@@ -24,7 +24,7 @@ import { type EventTrust, trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type KnownNaras } from "./eviction.ts";
 import type { MemoryTier } from "./eviction-tiers.ts";
 import { createNameIndex } from "./name-index.ts";
-import { createServiceShare, type ServiceShare } from "./service-share.ts";
+import { createServiceShares } from "./service-share.ts";
 import {
   createColumn,
   createIdIndex,
@@ -73,7 +73,7 @@ export interface EventStore {
   setVouchers(slot: number, names: readonly string[]): void;
   authorKeyOf(name: string): string | undefined;
   /** The service events, which the next two functions ignore. */
-  readonly serviceShare: Omit<ServiceShare, "add" | "remove">;
+  readonly serviceShares: ReturnType<typeof createServiceShares>;
   nextToEvict(): number | undefined;
   memoryTierOf(event: SyncEvent, trust: EventTrust): MemoryTier;
   wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean;
@@ -191,7 +191,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
   const names = createNameIndex();
   const timeline = createSlotOrder(isBefore);
   const queue = createEvictionQueue({ isBefore, eventAt, trustAt, ...naras });
-  const serviceShare = createServiceShare();
+  const serviceShares = createServiceShares(naras);
   const authorKeys = createAuthorKeys((name) => naras.keyOf?.(name));
 
   return {
@@ -210,14 +210,14 @@ export function createEventStore(naras: KnownNaras): EventStore {
       names.add(slot, event);
       authorKeys.add(event);
       timeline.add(slot);
-      if (event.kind === "service") serviceShare.add(event);
+      if (event.kind === "service") serviceShares.of(event).add(event);
       else queue.add(slot, event, trust);
       if (priorityOf(event) === 0) criticalCount++;
       if (isLarge(event)) largeCount++;
     },
     remove(slot) {
       const event = eventAt(slot);
-      if (event.kind === "service") serviceShare.remove(event);
+      if (event.kind === "service") serviceShares.of(event).remove(event);
       else queue.remove(slot);
       timeline.remove(slot);
       names.remove(slot, event);
@@ -245,7 +245,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     countUnblocks,
     setVouchers,
     authorKeyOf: authorKeys.keyOf,
-    serviceShare,
+    serviceShares,
     nextToEvict: queue.nextToEvict,
     memoryTierOf: queue.memoryTierOf,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,

@@ -52,7 +52,6 @@ import {
 import type { KnownNaras } from "./eviction.ts";
 import type { MemoryTier } from "./eviction-tiers.ts";
 import { attestations, type Contender, selectLoser } from "./retention.ts";
-import { maxServiceEvents } from "./service-share.ts";
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
 
 export type AddOptions =
@@ -75,7 +74,7 @@ export interface AddedEvent extends EventTrust {
  * | reason | meaning |
  * |---|---|
  * | capacity | the ledger was full, or its capacity was reduced |
- * | expired | it showed when a person was online, and a village has forgotten that after a day |
+ * | expired | it showed when a person was online, and a village has forgotten that after a day. Or it was a kept postcard or its stamp, and is a week old |
  * | removed | a nara that it mentions was removed, or a new key was pinned for its signer or voucher |
  * | replaced | a newer or better-attested event took the place of this heartbeat, greeting, ping, observation, service event or unproven checkpoint |
  *
@@ -409,8 +408,9 @@ export function createLedger(options: LedgerOptions): Ledger {
     const oldCheckpoint = isCheckpointAboutUntrusted(event) && checkpointLimits[trust.proof](event);
     if (oldCheckpoint) return ok(removeEvent(oldCheckpoint, "capacity"));
     if (loser !== undefined) return ok(removeEvent(loser, "replaced"));
-    if (event.kind === "service" && store.serviceShare.size() >= maxServiceEvents(capacity)) {
-      const evicted = store.serviceShare.selectLoser(event) ?? event;
+    const share = event.kind === "service" && store.serviceShares.of(event);
+    if (share && share.size() >= share.maxSize(capacity)) {
+      const evicted = share.selectLoser(event) ?? event;
       return evicted === event ? err("ledger_full") : ok(removeEvent(evicted, "capacity"));
     }
     if (store.size() < capacity) return ok(undefined);
@@ -497,7 +497,10 @@ export function createLedger(options: LedgerOptions): Ledger {
       removeAndNotify([...store.since(tsNs)].filter(isReplaceable), "removed");
     },
     purgeOnNewKey,
-    serviceEventsBy: store.serviceShare.by,
+    serviceEventsBy: (key) =>
+      store.serviceShares.all
+        .flatMap((share) => share.by(key))
+        .sort((a, b) => Number(a.tsNs - b.tsNs)),
     authorKeyOf: store.authorKeyOf,
 
     has: (id) => store.find(id) !== undefined,
@@ -590,8 +593,9 @@ function* slotsToTrim(store: EventStore, capacity: number): Iterable<number> {
 }
 
 function nextToTrim(store: EventStore, capacity: number): number | undefined {
-  const { serviceShare } = store;
-  const loser = serviceShare.size() > maxServiceEvents(capacity) && serviceShare.selectLoser();
+  const loser = store.serviceShares.all
+    .find((it) => it.size() > it.maxSize(capacity))
+    ?.selectLoser();
   if (loser) return store.find(loser.id);
   return store.size() > capacity ? store.nextToEvict() : undefined;
 }

@@ -5,8 +5,15 @@
  * The author with the most events, counted by key, loses its oldest. Among authors with equally many,
  * the oldest event loses. Ledgers of equal capacity thus retain the same events in any order of arrival,
  * and an evicted event would lose again, so it stays out without a tombstone.
+ *
+ * Kept postcards have a second share. Everybody may write there, and keys are free, so the newest authors
+ * lose first, and each loses its stamps before its cards.
  */
+
+import { isPostKind, postKinds } from "../events/service-event.ts";
 import type { SyncEventOf } from "../events/sync-event.ts";
+import { trustAll } from "./event-trust.ts";
+import type { KnownNaras } from "./eviction.ts";
 
 type Held = SyncEventOf<"service">;
 
@@ -15,6 +22,7 @@ export const maxServiceEvents = (capacity: number): number =>
   Math.min(5000, Math.floor(capacity / 4));
 
 export interface ServiceShare {
+  maxSize(capacity: number): number;
   add(event: Held): void;
   remove(event: Held): void;
   size(): number;
@@ -24,7 +32,21 @@ export interface ServiceShare {
   selectLoser(added?: Held): Held | undefined;
 }
 
-export function createServiceShare(): ServiceShare {
+export function createServiceShares({ tierOf = trustAll, daysKnownOf }: KnownNaras) {
+  const seniorityOf = (name: string): number =>
+    Math.min(7, Math.floor(daysKnownOf?.(name) ?? 0)) + (tierOf(name) === "new" ? 0 : 0.5);
+  const custom = createShare(maxServiceEvents, () => 0);
+  const post = createShare((capacity) => Math.min(2000, Math.floor(capacity / 5)), seniorityOf);
+  return {
+    all: [custom, post],
+    of: ({ payload }: Held): ServiceShare => (isPostKind(payload.kind) ? post : custom),
+  };
+}
+
+function createShare(
+  maxSize: ServiceShare["maxSize"],
+  rankOf: (author: string) => number,
+): ServiceShare {
   const byKey = new Map<string, readonly Held[]>();
   let size = 0;
 
@@ -49,12 +71,18 @@ export function createServiceShare(): ServiceShare {
       const remaining = by(event.payload.public_key).filter((held) => held !== event);
       update(event, remaining);
     },
+    maxSize,
     size: () => size,
     by,
     selectLoser(added) {
       let most = added === undefined ? [] : withEvent(added);
-      for (const events of byKey.values()) if (losesBefore(events, most)) most = events;
-      return most[0];
+      let lowest = added === undefined ? Number.POSITIVE_INFINITY : rankOf(added.emitter);
+      for (const events of byKey.values()) {
+        const rank = rankOf(events[0]?.emitter ?? "");
+        if (rank < lowest || (rank === lowest && losesBefore(events, most)))
+          [most, lowest] = [events, rank];
+      }
+      return most.find(({ payload }) => payload.kind === postKinds.stamp) ?? most[0];
     },
   };
 }

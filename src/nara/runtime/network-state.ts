@@ -7,9 +7,11 @@
 
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { createListeners, type ErrorLog, type Listeners } from "../base/listeners.ts";
+import { msOf } from "../base/nanoseconds.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { villageRulesOf } from "../base/village-kinds.ts";
+import { isPostKind, postTtlMs } from "../events/service-event.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger, trimInSteps } from "../ledger/ledger.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../life/evidence.ts";
@@ -107,6 +109,8 @@ export function createNetworkState(
   const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, storedKeyOf, log });
   const isBlocked = (name: string): boolean =>
     ports.isBlocked?.(name, keyring.keyOf(name) ?? storedKeyOf(name) ?? name) ?? false;
+  const isExpiredPost = ({ kind, payload, tsNs }: SyncEvent): boolean =>
+    kind === "service" && isPostKind(payload.kind) && msOf(clock.nowNs() - tsNs) >= postTtlMs;
   const ledger: Ledger = createLedger({
     isBlocked: ports.isBlocked && isBlocked,
     capacity: settings.memory.maxEvents,
@@ -115,7 +119,7 @@ export function createNetworkState(
     tierOf,
     hasLimitedClout: (name) => name !== me.name && !trust.isBelievedInFull(name),
     daysKnownOf: (name) => lives.daysKnownOf(name),
-    remainsOf: (event) => hazyPast.remainsOf(event),
+    remainsOf: (event) => (isExpiredPost(event) ? undefined : hazyPast.remainsOf(event)),
     log,
   });
   settings.onMemoryChange(({ maxEvents }) => {

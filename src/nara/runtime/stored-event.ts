@@ -10,15 +10,17 @@
  * | replace and evict | ledger/retention.ts and ledger/service-share.ts |
  * | read | event-queries.ts |
  */
+
 import type { DropReason } from "../base/drops.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import { decodeGo, type GoType } from "../codec/go-types.ts";
 import { hashId } from "../codec/hash-id.ts";
 import {
+  isPostKind,
   isServiceKindName,
   labelOf,
-  maxDataBytes,
+  maxDataBytesOf,
   type ServicePayload,
   sizeOfData,
 } from "../events/service-event.ts";
@@ -152,8 +154,8 @@ export function encodePayload<Payload>(
   try {
     const data = declared.encode(payload);
     const bytes = sizeOfData(data);
-    if (bytes > maxDataBytes) {
-      const message = `the payload of ${kind} has ${bytes} bytes, and the limit is ${maxDataBytes}`;
+    if (bytes > maxDataBytesOf(kind)) {
+      const message = `the payload of ${kind} has ${bytes} bytes, and the limit is ${maxDataBytesOf(kind)}`;
       return err({ code: "too-large", message });
     }
     const fields = readFields(declared, data);
@@ -193,6 +195,8 @@ export interface ServiceKinds {
   has(declared: ServiceEventKind): boolean;
   /** Returns the label of each declaration. */
   labels(): readonly string[];
+  /** Returns those of `labels` that are not built in. */
+  customLabels(): readonly string[];
   /** Returns why this nara does not store an event, or undefined if it does. */
   dropReason(payload: ServicePayload): DropReason | undefined;
 }
@@ -207,6 +211,8 @@ export function createServiceKinds(): ServiceKinds {
     },
     has: (declared) => byLabel.get(labelOf(declared)) === declared,
     labels: () => [...byLabel.keys()],
+    customLabels: () =>
+      [...byLabel].flatMap(([label, { kind }]) => (isPostKind(kind) ? [] : label)),
     dropReason(payload) {
       const declared = byLabel.get(labelOf(payload));
       if (declared === undefined) return "no_handler";

@@ -8,8 +8,9 @@
  * | part | events |
  * |---|---|
  * | `own` | the interactions of the requester, whatever its personality |
- * | `latest` | a window of the latest interactions, the events of services, and all that has arrived since the subscription began |
+ * | `latest` | a window of the latest interactions, the events of custom services, and all that has arrived since the subscription began |
  * | `older` | all else that had arrived before |
+ * | `post` | kept postcards and their stamps, whose texts must not delay the rest |
  * | `checkpoints` | checkpoints, which can be verified only when their voters are known |
  *
  * Invariants:
@@ -31,7 +32,7 @@ import {
   text,
   type ValueOf,
 } from "../codec/go-types.ts";
-import { labelOf } from "../events/service-event.ts";
+import { isPostKind, labelOf } from "../events/service-event.ts";
 import { isTransient } from "../events/social.ts";
 import { actorOf, namesIn, newestFirst, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
@@ -54,7 +55,7 @@ export const windowSize = 500;
 const recentSize = 100;
 
 /** In the order in which a response has them. */
-export const feedParts = ["own", "latest", "older", "checkpoints"] as const;
+export const feedParts = ["own", "latest", "older", "post", "checkpoints"] as const;
 export type FeedPart = (typeof feedParts)[number];
 
 const feedCursor = struct({
@@ -68,6 +69,7 @@ const feedCursor = struct({
   own: safeInt,
   latest: safeInt,
   older: safeInt,
+  post: safeInt,
   checkpoints: safeInt,
 });
 export type FeedCursor = ValueOf<typeof feedCursor>;
@@ -217,7 +219,7 @@ function createSelection(
   /** @param isNew whether the event has arrived since the subscription began */
   const partOf = (event: SyncEvent, isNew: boolean, windowNs: bigint): FeedPart | undefined => {
     const { kind, tsNs } = event;
-    if (kind === "service") return "latest";
+    if (event.kind === "service") return isPostKind(event.payload.kind) ? "post" : "latest";
     if (kind === "checkpoint") return "checkpoints";
     const isOwn = actorOf(event) === subscriber || targetOf(event) === subscriber;
     if (isOwn && isInteraction(event)) return "own";

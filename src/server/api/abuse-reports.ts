@@ -9,6 +9,7 @@ import * as v from "valibot";
 import type { ApiParams } from "../../app/base/server-api.ts";
 import { parseMail } from "../../app/services/friends/mail.ts";
 import { verifySignedMail } from "../../app/services/friends/sealed-box.ts";
+import { keptTextOf } from "../../app/services/kept-postcards/post-events.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Crypto } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
@@ -134,8 +135,10 @@ async function verifyEvent(
   crypto: AbuseReportDeps["crypto"],
 ): Promise<VerifiedItem | undefined> {
   const decoded = decodeSyncEvent(json);
-  if (!decoded.ok || decoded.value.kind !== "social") return undefined;
+  if (!decoded.ok) return undefined;
   const event = decoded.value;
+  const text = event.kind === "social" ? event.payload.reason : keptTextOf(event);
+  if (text === undefined) return undefined;
   const [publicKey, signature] = [decodeBase64(reported.key), decodeBase64(event.sig)];
   // The signed fields are joined by colons, so a reporter could move text from one to another. A
   // valid event has no colon in them. Its date does not matter here.
@@ -145,7 +148,7 @@ async function verifyEvent(
     isWellFormed && publicKey && signature
       ? await crypto.verify([{ publicKey, message: signedDigest(event), signature }])
       : [];
-  return { text: event.payload.reason, proof: isProven ? "author" : "none" };
+  return { text, proof: isProven ? "author" : "none" };
 }
 
 /** Truncates a reported text to its size limit, at a code point boundary. */

@@ -5,6 +5,7 @@
  * - The store is the server's key-value database, and the bus carries messages between the servers
  *   of a cluster.
  */
+import { maxSleepingGuests } from "../../app/view/sleeping-guest.ts";
 import {
   dayMs,
   kb,
@@ -120,7 +121,7 @@ export const limits = {
     /** The residents are replaced after receiving this much, which bounds their memory. Each message adds 2 KB. */
     receivedBytes: 4 * mb,
     /** Stored regulars per website, and as many passers-by, who sleep in its village. */
-    recentGuests: 6,
+    recentGuests: maxSleepingGuests,
     /** Time after its last visit at which a guest is forgotten. */
     guestTtlMs: 7 * dayMs,
     /** Websites whose recent guests are stored, in up to 4 KB each. */

@@ -4,13 +4,14 @@ import type { Store } from "../store/store.ts";
 import type { Options } from "./options.ts";
 
 export function capabilitiesOf(
-  { sync, readOnly }: Pick<Options, "sync" | "readOnly">,
+  { sync, readOnly, persistResidents }: Pick<Options, "sync" | "readOnly" | "persistResidents">,
   { isDurable }: Pick<Store, "isDurable">,
   residentCount: number,
 ): Capabilities {
   const isOffered: Record<Capability, boolean> = {
     mesh: true,
     residents: residentCount > 0 && !readOnly,
+    "kept-postcards": residentCount > 0 && !readOnly && persistResidents && isDurable,
     // Mail needs no durable store, because its sender repeats it until the receipt arrives.
     mailboxes: true,
     sync: sync && isDurable,

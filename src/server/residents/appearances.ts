@@ -68,9 +68,14 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
     if (known === undefined || blocklist.hasNara(known.key)) return undefined;
     // The residents forget an erased nara only a little later.
     if (deps.erasures?.has(name, known.key)) return undefined;
-    const { key, appearance, presence = offline } = known;
+    const { key, appearance, nickname, presence = offline } = known;
     const home = village === firstVillage ? {} : { village };
-    return { key, appearance, nara: { name, publicKey: key, ...appearance, ...presence, ...home } };
+    return {
+      key,
+      appearance,
+      nickname,
+      nara: { name, publicKey: key, ...appearance, ...presence, ...home },
+    };
   };
 
   return {
@@ -96,6 +101,9 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
         void rows.storeSighting(name, { key, appearance, reason: "embedded" });
       return admitToWebsites(deps, nara);
     },
+    /** Returns the nickname of a nara that `find` has returned. Only its owner may have that published. */
+    findNickname: async ({ name }: EmbeddedNara) => (await lookUp(name))?.nickname || undefined,
+
     /**
      * Serves the lookups for a village whose residents run on this server.
      * @param roster the village's residents, in the order that determines their characters
@@ -216,6 +224,7 @@ async function admitToWebsites(deps: AppearanceLookUpsDeps, nara: EmbeddedNara) 
     ...hatRules(nara, author, judge),
     name: verbatim,
     publicKey: verbatim,
+    nickname: author.nickname,
     flair: author.emoji,
     lastAction: admitAction,
   });

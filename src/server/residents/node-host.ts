@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
 import { arrivalService } from "../../app/device/arrival.ts";
+import { postStoreService } from "../../app/services/kept-postcards/post-events.ts";
 import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { villageRulesOf } from "../../nara/base/village-kinds.ts";
 import type { HostInfo, HostMetrics } from "../../nara/identity/host.ts";
@@ -17,7 +18,7 @@ import { readTextFile } from "../../relay/base/text-file.ts";
 /**
  * Creates a resident. Unlike other naras, it proposes its first checkpoint early, and serves the
  * extra mesh endpoints of a bootstrap peer (a nara that this server's clients trust by
- * configuration). Of the app, it runs only the game and, on a website, the prompt greeting.
+ * configuration). Of the app, it runs only the game, and the store of postcards or, on a website, the prompt greeting.
  */
 export const createResidentNara = (
   deps: Omit<NaraDeps, "checkpointSchedule" | "extraEndpoints">,
@@ -27,8 +28,8 @@ export const createResidentNara = (
     services: [
       provideAppPorts({}),
       rockPaperScissorsService,
-      // A website village opens for its first reader, who is waiting for the residents.
-      ...(villageRulesOf(deps.ports.mesh).hasMesh ? [] : [arrivalService]),
+      // A website village has no postcards. It opens for its first reader, who is waiting for the residents.
+      villageRulesOf(deps.ports.mesh).hasMesh ? postStoreService : arrivalService,
       ...(deps.services ?? []),
     ],
     checkpointSchedule: "early",

@@ -73,7 +73,9 @@ export function mergeDevice(entry: PatEntry, device: ApiParams<"pats.sync">): Pa
       const { count = 0 } = device.tallies.find(({ id }) => id === tally.id) ?? {};
       return { ...tally, count: Math.max(tally.count, count) };
     });
-  return { sites, removed, tallies };
+  const isNewer = (device.nickname?.atMs ?? 0) > (entry.nickname?.atMs ?? 0);
+  const { nickname } = isNewer ? device : entry;
+  return { sites, removed, tallies, ...(nickname && { nickname }) };
 }
 
 export function openPatEntries({ store, clock }: { store: Store; clock: Pick<Clock, "nowNs"> }) {
@@ -92,15 +94,15 @@ export function openPatEntries({ store, clock }: { store: Store; clock: Pick<Clo
     });
 
   return {
-    /** Returns whether a site is listed, and if so, renews the entry. */
-    async renewIfListed(key: string, site: string): Promise<boolean> {
+    /** Returns the entry if it lists a site, and then renews it. */
+    async renewIfListed(key: string, site: string): Promise<PatEntry | undefined> {
       const stored = await table.get(key);
       const entry = decode(stored);
-      if (stored === undefined || findListing(entry, site) === undefined) return false;
+      if (stored === undefined || findListing(entry, site) === undefined) return undefined;
       const value = encode(entry);
       // If this fails, another write has renewed the entry, or the next reader will.
       if (Buffer.compare(stored, value) !== 0) await table.replace(key, stored, value);
-      return true;
+      return entry;
     },
     /**
      * Changes and renews an entry by compare-and-swap, because the servers of a cluster share it.

@@ -78,13 +78,13 @@ test("a site that shows its host keeps the list alive, and other sites do not", 
   const mostOfTtlMs = 0.7 * tables.pats.ttlMs;
   for (const site of ["blog.example", "www.blog.example"]) {
     await clock.advance(mostOfTtlMs);
-    expect(await pats.isHostOf("alice", site)).toBe(true);
+    expect(!!(await pats.renewIfListed("alice", site))).toBe(true);
   }
   await clock.advance(mostOfTtlMs);
   for (const site of ["other.example", "a.blog.example", "%"])
-    expect(await pats.isHostOf("alice", site)).toBe(false);
+    expect(!!(await pats.renewIfListed("alice", site))).toBe(false);
   await clock.advance(mostOfTtlMs);
-  expect(await pats.isHostOf("alice", blog.site)).toBe(false);
+  expect(!!(await pats.renewIfListed("alice", blog.site))).toBe(false);
 });
 
 test("a reader's site is parsed only if it has the form and the length of a host name", async () => {
@@ -92,7 +92,7 @@ test("a reader's site is parsed only if it has the form and the length of a host
   await sync("alice", { sites: [blog] });
   const texts = [" ".repeat(15_000), "www.".repeat(100), "https://"].map((it) => it + blog.site);
   for (const text of texts) {
-    expect(await pats.isHostOf("alice", text)).toBe(false);
+    expect(!!(await pats.renewIfListed("alice", text))).toBe(false);
     await pats.add("alice", text, text);
   }
   expect((await sync("alice")).tallies.map(({ listing }) => listing)).toEqual([undefined]);

@@ -27,7 +27,18 @@ import { tables } from "../store/tables.ts";
 export interface EmbedDeps {
   readonly clock: Pick<Clock, "after" | "nowNs">;
   findNara(name: string, key?: string): Promise<EmbeddedNara | undefined>;
+  findNickname(nara: EmbeddedNara): Promise<string | undefined>;
 }
+
+/** On its owner's site, a nara is awake for each reader, and shows nothing of what its owner does. */
+const atHome = (nara: EmbeddedNara, nickname: string | undefined): EmbeddedNara => ({
+  ...nara,
+  isAtHome: true,
+  isOnline: true,
+  buzz: 0,
+  lastAction: null,
+  nickname,
+});
 
 /**
  * The minimum interval between two polls of a watched nara. It grows when many naras are watched.
@@ -37,19 +48,22 @@ const minPollIntervalMs = 1000;
 /**
  * Creates the route `GET /embed/NAME/news`, which streams a nara's state as server-sent events. The
  * data of each event is an `EmbeddedNara`. It is null while no resident has met the nara, if `?key=`
- * names another one, or if its owner has not listed `?site=`. Each is preceded by a `time` event with
+ * names another one, or if its owner has not listed `?site=`. With `?on=`, an unlisted site gets the nara too. Each is preceded by a `time` event with
  * the server's time in Unix milliseconds, which is also sent alone as a heartbeat.
  */
 export function createEmbedNews(
-  { clock, findNara }: EmbedDeps,
-  pats: Pick<PatCounter, "isHostOf">,
+  { clock, findNara, findNickname }: EmbedDeps,
+  pats: Pick<PatCounter, "renewIfListed">,
 ): WebRoutes {
   /** By the path of their subject. */
   const watchers = new Map<string, Set<Connection>>();
-  const eventAbout = async ({ name, key, site }: EmbedSubject): Promise<string> => {
+  const eventAbout = async ({ name, key, site, on = site }: EmbedSubject): Promise<string> => {
     const nara = await findNara(name, key);
-    const isShown = nara && (site === undefined || (await pats.isHostOf(nara.publicKey, site)));
-    return `data: ${JSON.stringify(isShown ? nara : null)}\n\n`;
+    const listed = nara && on !== undefined && (await pats.renewIfListed(nara.publicKey, on));
+    const shown = listed
+      ? atHome(nara, listed.nickname?.isShown ? await findNickname(nara) : undefined)
+      : site === undefined && nara;
+    return `data: ${JSON.stringify(shown || null)}\n\n`;
   };
   /** Prepends the server's time, because the client's clock may be wrong. */
   const withTime = (event: string): string =>
@@ -89,7 +103,12 @@ export function createEmbedNews(
     const { response } = env;
     const name = req.param("name");
     if (req.method !== "GET" || !isValidPeerName(name)) return next();
-    const subject = { name, key: req.query("key"), site: req.query("site") || undefined };
+    const subject = {
+      name,
+      key: req.query("key"),
+      site: req.query("site") || undefined,
+      on: req.query("on") || undefined,
+    };
     const path = embedPathOf("news", subject);
     // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
     response.setHeader("access-control-allow-origin", "*");
@@ -180,8 +199,7 @@ export function openPatCounter({ clock, random, store, notify }: PatCounterDeps)
     async add(key: string, network: string, site?: string): Promise<void> {
       if (await mutex(() => count(key, network, site))) await notify(key);
     },
-    /** Returns whether a nara's owner has listed a site. If so, the list is renewed. */
-    isHostOf: (key: string, site: string): Promise<boolean> => entries.renewIfListed(key, site),
+    renewIfListed: entries.renewIfListed,
   };
 }
 

@@ -21,7 +21,12 @@ import type { Villages } from "../villages/villages.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
 import { withoutWww } from "./domains.ts";
-import { createEmbedNews, createPatRoute, type PatCounter } from "./embed-routes.ts";
+import {
+  createEmbedNews,
+  createPatRoute,
+  type EmbedDeps,
+  type PatCounter,
+} from "./embed-routes.ts";
 import { isForEmbeds } from "./server-pages.ts";
 
 interface ServerRoutesDeps extends ServerContext {
@@ -33,6 +38,7 @@ interface ServerRoutesDeps extends ServerContext {
   readonly removals: Pick<Removals, "find">;
   /** Returns what the residents know about a nara, for embeds and pictures. */
   findNara(name: string, key?: string): Promise<EmbeddedNara | undefined>;
+  readonly findNickname: EmbedDeps["findNickname"];
   /** Renders `/metrics`. Undefined if that endpoint is disabled. */
   readonly metricsText: (() => Promise<string>) | undefined;
 }

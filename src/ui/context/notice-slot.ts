@@ -35,7 +35,7 @@ const notices = [
 ] as const;
 /** Once a question is shown, no other question replaces it. */
 const questions = ["name", "notifications", "recovery", "install"] as const;
-const suggestions = ["website", "pat", "nap", "clout"] as const;
+const suggestions = ["website", "first-step", "pat", "nap", "clout"] as const;
 type Claim = (typeof notices | typeof questions | typeof suggestions)[number];
 
 interface NoticeSlot {

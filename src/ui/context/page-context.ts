@@ -120,6 +120,9 @@ export type PageFlag =
   | "birth-shown"
   | "name-asked"
   | "introduced"
+  /** Home leads the user through the first steps (home/first-steps.tsx). */
+  | "is-newcomer"
+  | "postcard-suggested"
   /** Home has offered installation, and does not offer it again. */
   | "install-offer-closed"
   | "notifications-offered"

@@ -104,6 +104,11 @@ function fitLayout(): number {
   return isWideEnough ? Math.min(fullHeight, 15 * rem) : 0;
 }
 
+function moodOf({ isAtHome, isOnline, buzz }: EmbeddedNara): string {
+  if (isAtHome) return texts.atHome;
+  return isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
+}
+
 function createPlayer() {
   /**
    * The latest state from the server. Null while the server does not know the nara's appearance.
@@ -164,14 +169,14 @@ function createPlayer() {
    */
   function showLatest(): void {
     if (isPlaying) return;
-    const { aura = defaultAura, buzz = 0, isOnline, lastAction: last = null } = latest ?? {};
+    const { aura = defaultAura, isOnline, lastAction: last = null } = latest ?? {};
     const isNew =
       last !== null && last.atMs !== shownActionAtMs && receivedAtMs - last.atMs < outdatedAfterMs;
     shownActionAtMs = last?.atMs;
     // A nara that has just gone offline is shown asleep only after its goodbye animation.
     const isAsleep = isOnline === false && !isNew;
     words = last === null || isAsleep ? "" : wordsOf(last, language, texts.unnamedTarget);
-    const mood = latest === null ? texts.notMet : isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
+    const mood = latest === null ? texts.notMet : moodOf(latest);
     applyAura(document.documentElement.style, aura);
     main.className = isAsleep ? "asleep" : "";
     main.hidden = false;
@@ -294,4 +299,4 @@ button.addEventListener("click", () => {
   player.pat();
 });
 
-followWhileInView(subject, player.show, player.showLost);
+followWhileInView({ ...subject, on: siteOfFrame(window) }, player.show, player.showLost);

@@ -84,7 +84,7 @@ const isOpaque = ({ path, found }: Sighting): boolean =>
 
 /** An event's JSON opens on a tap, and a program asks for postcards by listening for them. */
 const isBehindTap = (path: string): boolean =>
-  /\.folded\w+$|\.source$|^on postcard\.text$/.test(path);
+  /\.folded\w+$|\.source$|^on postcard\.text$|^on keptPostcard\.message$/.test(path);
 const isNickname = (path: string): boolean => /\.nickname$|^notification\.title$/.test(path);
 const isName = (path: string): boolean =>
   /\.(name|actor|target|observer|subjects?|nara|from|about|peer|trend|founder)$/.test(path);
@@ -141,7 +141,8 @@ const skippedCommands = new Set([
   // Evidence belongs to the list of blocks, which is the one place for a blocked nara.
   ...["removeRecoveryKey", "signOutDevice", "listEvidence"],
   ...["subscribePush", "renewPush", "unsubscribePush", "setFocused", "setPreferences"],
-  ...["addSite", "removeSite"],
+  ...["addSite", "removeSite", "showNicknameOnSites"],
+  ...["markPostcardsRead", "stampPostcard", "withdrawPostcard"],
   ...["markRead", "markPatsRead", "markGesturesRead", "answerPostcard", "dismissDream"],
   ...["writeLetter", "sendDream", "greetFriend", "playWithFriend"],
   ...["meetResidents", "openPresent", "growPlant", "beginVisit", "rememberCompany"],
@@ -203,7 +204,14 @@ async function playStory(): Promise<void> {
       heard[name] ??= [];
       heard[name].push(event);
     };
-    for (const name of ["letter", "postcard", "tease", "friend", "neighbour"] as const)
+    for (const name of [
+      "letter",
+      "postcard",
+      "keptPostcard",
+      "tease",
+      "friend",
+      "neighbour",
+    ] as const)
       program.on(name, hear(`on ${name}`));
     program.on(marked, hear("on marked"));
     program.trace(hear("program trace"));

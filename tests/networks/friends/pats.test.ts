@@ -40,7 +40,7 @@ async function startAna() {
     ana: () => ana,
     table: store.table(tables.pats),
     key,
-    isHostOf: (site: string) => counter().isHostOf(key, site),
+    isHostOf: async (site: string) => !!(await counter().renewIfListed(key, site)),
     pat: (site?: string) => network.during(counter().add(key, `reader ${readers++}`, site), 3),
     add: (site: string) => done(ana.addSite({ site })),
     remove: (site: string) =>

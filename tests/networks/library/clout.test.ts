@@ -34,7 +34,7 @@ test("the beliefs include clout from before another nara's flood of postcards", 
 
   const moments = cloutHistory("ana", judge);
   const { atMs, points } = moments.find(({ deed }) => deed?.topic === "postcard")!;
-  expect(cloutAt(atMs)[0]).toEqual({ name: "ana", points });
-  expect(cloutAt(atMs).map(({ name }) => name)).not.toContain("ben");
+  expect(cloutAt(atMs, judge)[0]).toEqual({ name: "ana", nickname: "", points });
+  expect(cloutAt(atMs, judge).map(({ name }) => name)).not.toContain("ben");
   expect(moments.at(-1)?.points).toBeCloseTo(explainClout("ana").points, 9);
 });

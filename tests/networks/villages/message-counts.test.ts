@@ -6,7 +6,7 @@ import { countMessages, describeCounts, sumOf } from "../../support/message-coun
 const bounds = {
   "a return, until the history is complete": { messages: 25, kilobytes: 58, roundTrips: 4 },
   "an idle minute": { messages: 30, kilobytes: 38, roundTrips: 9 },
-  "the 20 seconds after somebody's arrival": { messages: 21, kilobytes: 16, roundTrips: 5 },
+  "the 20 seconds after somebody's arrival": { messages: 21, kilobytes: 30, roundTrips: 5 },
 };
 
 test("a return, an idle minute and an arrival stay within their counts", async () => {

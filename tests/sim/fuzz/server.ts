@@ -3,6 +3,7 @@
  * the appearances and the residents' persisted state. Only the sockets are simulated.
  */
 
+import { postStoreService } from "../../../src/app/services/kept-postcards/post-events.ts";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import type {
   BootstrapPeer,
@@ -124,7 +125,8 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
   const createResident: CreateInstance = (deps) => {
     const findAppearances: FindAppearances = async (names) => run?.lookUps.findAppearances(names);
     const ports = { ...deps.ports, findAppearances };
-    const resident = createNara({ ...deps, ports, checkpointSchedule: "early" });
+    const services = [postStoreService, ...(deps.services ?? [])];
+    const resident = createNara({ ...deps, ports, services, checkpointSchedule: "early" });
     const start = async () => {
       await run?.state.restore(resident);
       joined.add(resident);

@@ -14,7 +14,12 @@ import { appPorts } from "../../base/app-ports.ts";
 import { timeSchema } from "../../base/schemas.ts";
 import { type ApiResult, apiLimits, siteSchema, tallySchema } from "../../base/server-api.ts";
 import { collection, recordKey } from "../../user-data/records.ts";
-import { type Transaction, type UserData, userDataService } from "../../user-data/user-data.ts";
+import {
+  changedAtMs,
+  type Transaction,
+  type UserData,
+  userDataService,
+} from "../../user-data/user-data.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
 import { newToken } from "./mail.ts";
 
@@ -33,6 +38,7 @@ export interface Pats {
 /** The websites on which the user shows the nara. */
 export interface SitesView {
   readonly all: readonly { readonly id: string; readonly site: string }[];
+  readonly showsNickname: boolean;
   /**
    * Whether the server has this list. `refused`: it has answered, but had no capacity for all of it.
    * `offline`: it does not respond, or does not store such lists.
@@ -51,6 +57,8 @@ const pollIntervalMs = 300_000;
 const listingSchema = v.object({ site: siteSchema, spelling: v.optional(shortText) });
 /** The user's sites, by a random id. Listing a site again gives it a new id. */
 const listings = collection("sites", listingSchema);
+/** Has the single id `isShown`. */
+const siteNickname = collection("site-nickname", v.boolean());
 const automatic = { isAutomatic: true };
 const tallies = collection("pat-tallies", tallySchema, automatic);
 const mark = { atMs: timeSchema, count: v.number() };
@@ -129,6 +137,11 @@ export const patsService = builtInService({
     /** Two devices may have listed the same site. */
     const distinct = () => [...new Map(listed().map((it) => [it.site, it])).values()];
 
+    const choice = () => ({
+      isShown: userData.get(siteNickname, "isShown") ?? false,
+      atMs: changedAtMs(userData, siteNickname, "isShown") ?? 0,
+    });
+
     const exchange = async () => {
       if (!(await sync.ensurePulled())) return err("unavailable");
       // The list of removals is bounded, so those that the server still needs come last.
@@ -147,6 +160,7 @@ export const patsService = builtInService({
           .map(([, tally]) => tally)
           .sort((a, b) => a.atMs - b.atMs)
           .slice(-apiLimits.sites),
+        nickname: choice(),
       });
       if (!response.ok) return response;
       const entry = response.value;
@@ -156,6 +170,8 @@ export const patsService = builtInService({
         // Without sync, only the server knows what another device has listed or removed.
         for (const { id, site } of entry.sites)
           if (!recordOf(id)) transaction.set(listings, id, { site }, 0);
+        const { isShown = false, atMs = 0 } = entry.nickname ?? {};
+        if (atMs > choice().atMs) transaction.set(siteNickname, "isShown", isShown, atMs);
         for (const id of entry.removed) transaction.delete(listings, id);
       });
     };
@@ -182,7 +198,9 @@ export const patsService = builtInService({
       if (outcome === "pending") return "saving";
       const all = listed();
       const isSame = all.length === known?.sites.length && all.every(({ id }) => isOnServer(id));
-      return isSame ? "saved" : "refused";
+      return isSame && choice().isShown === (known?.nickname?.isShown ?? false)
+        ? "saved"
+        : "refused";
     };
 
     let subscriptions: readonly (() => void)[] = [];
@@ -192,6 +210,7 @@ export const patsService = builtInService({
           server.onStateChange(refresh),
           server.onMail(() => task.runSoon(1000)),
           userData.watch(listings, refresh),
+          userData.watch(siteNickname, refresh),
         ];
         refresh();
       },
@@ -204,6 +223,7 @@ export const patsService = builtInService({
           all: distinct()
             .sort((a, b) => (a.site < b.site ? -1 : 1))
             .map(({ id, site, spelling }) => ({ id, site: spelling ?? site })),
+          showsNickname: choice().isShown,
           state: state(),
         }),
       },
@@ -229,6 +249,13 @@ export const patsService = builtInService({
               for (const { id, site } of listed())
                 if (site === userData.get(listings, siteId)?.site) transaction.delete(listings, id);
             }),
+        }),
+        /** Chooses whether the listed sites show the nara's nickname. */
+        showNicknameOnSites: command({
+          takes: [v.boolean()],
+          sends: false,
+          run: (isShown: boolean) =>
+            userData.update(({ set }) => set(siteNickname, "isShown", isShown)),
         }),
         /** Marks the pats with these ids as read, or all pats. */
         markPatsRead: command({

@@ -14,7 +14,15 @@ export const postcards = {
   messagePlaceholder: "Greetings from…",
   /** The first two lines of a postcard's address. The third line is the name of the user's nara. */
   address: ["Once round the village", "and back to"],
-  everybodyReads: "Postcards are public: anyone can read them.",
+  keptForAWeek: "Your village keeps it for a week, and anyone there can read it.",
+  keptWhileAwake: "Anyone can read it for up to a week, while a nara that has it keeps running.",
+  weekTitle: "This week's postcards",
+  isNew: "new",
+  kept: "Kept for a week.",
+  keptForNow: "Kept while other naras are running.",
+  notKeptYet: "Not kept yet.",
+  takeBack: "Take back",
+  takenBack: "Taken back. Naras that carried it may still show it until they close.",
   /** Is shown before sending, while the last postcard that earned clout is recent. */
   earnsNothing: (time: string, hasOutsiders: boolean) =>
     `Until ${time}, further ones earn no clout${hasOutsiders ? ", unless naras from elsewhere stamp them" : ""}.`,

@@ -127,8 +127,9 @@ export const embedding = {
   aboutOwnHost: "Add your site below, or your nara won't be in its village.",
   offline: "The preview needs a connection.",
   paste: "Paste this into your website",
-  noNicknames: "Websites never show nicknames, because nobody checks what people type.",
-  sleepsWhileClosed: "The nara sleeps while its page is closed.",
+  noNicknames:
+    "Only the owner's listed sites can show a nickname, because nobody checks what people type.",
+  sleepsWhileClosed: "On other sites, the nara sleeps while its page is closed.",
   noPats: "Visitors can pat it even then, and you'll see the count here.",
   pats: (count: number) =>
     `Visitors have patted your nara ${count === 1 ? "once" : `${count} times`}.`,

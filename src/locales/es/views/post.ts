@@ -10,7 +10,16 @@ export const postcards: typeof english.postcards = {
   message: "Mensaje",
   messagePlaceholder: "Saludos desde…",
   address: ["Una vuelta por la aldea", "y de regreso a"],
-  everybodyReads: "Las postales son públicas: cualquiera puede leerlas.",
+  keptForAWeek: "Tu aldea la guarda una semana, y allí cualquiera puede leerla.",
+  keptWhileAwake:
+    "Cualquiera puede leerla hasta una semana, mientras siga en marcha un nara que la tenga.",
+  weekTitle: "Postales de esta semana",
+  isNew: "nueva",
+  kept: "Guardada una semana.",
+  keptForNow: "Guardada mientras otros naras sigan en marcha.",
+  notKeptYet: "Aún no está guardada.",
+  takeBack: "Retirar",
+  takenBack: "Retirada. Los naras que la llevaron pueden mostrarla hasta que se cierren.",
   earnsNothing: (time, hasOutsiders) =>
     `Hasta las ${time}, las siguientes no dan fama${hasOutsiders ? ", salvo que las sellen naras de fuera" : ""}.`,
   emptyMessage: "Escribe algo primero.",

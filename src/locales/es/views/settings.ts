@@ -120,8 +120,9 @@ export const embedding: typeof english.embedding = {
   aboutOwnHost: "Añade tu web más abajo; si no, tu nara no aparecerá en su aldea.",
   offline: "La vista previa necesita conexión.",
   paste: "Pega esto en tu web",
-  noNicknames: "Las webs nunca muestran apodos, porque nadie revisa lo que la gente escribe.",
-  sleepsWhileClosed: "El nara duerme mientras su página está cerrada.",
+  noNicknames:
+    "Solo los sitios de su dueño pueden mostrar un apodo, porque nadie revisa lo que la gente escribe.",
+  sleepsWhileClosed: "En otros sitios, el nara duerme mientras su página está cerrada.",
   noPats: "Aun así pueden acariciarlo, y aquí verás cuántas veces.",
   pats: (count) =>
     `Las visitas han acariciado a tu nara ${count === 1 ? "una vez" : `${count} veces`}.`,

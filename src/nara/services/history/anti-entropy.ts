@@ -32,7 +32,7 @@ export interface AntiEntropy {
   /** Reads the sources now, and again until their feeds have ended. Resolves after the first attempt. */
   catchUp(): Promise<PollOutcome>;
   /** Adds a part to those that this nara follows, and resolves when the sources have ended it. */
-  want(part: "own" | "latest" | "older"): Promise<void>;
+  want(part: Exclude<FeedPart, "checkpoints">): Promise<void>;
   /** Returns whether the sources have ended a part at least once. */
   hasEnded(part: FeedPart): boolean;
   /** Reads the sources once. */
@@ -64,7 +64,7 @@ const maxServicePeriodMs = 60_000;
 const sourceCounts = { any: 4, sharers: 3 };
 const retryBackoff = { firstMs: 250, maxMs: 60_000 };
 /** What Home shows is read from all sources before any is asked for the rest. */
-const stages: readonly (readonly FeedPart[])[] = [["own", "latest"], ["older"]];
+const stages: readonly (readonly FeedPart[])[] = [["own", "latest"], ["older"], ["post"]];
 /** A ledger with fewer events than this has only what the plaza has brought since the start. */
 const nearlyEmpty = 200;
 
@@ -73,7 +73,10 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   const { me, trust, serviceKinds } = nara;
   const isResident = (name: string): boolean => trust.tierOf(name) === "bootstrap";
   const hasWindow = (): boolean => !trust.policy().fetchesWholeHistory && !isResident(me.name);
-  const sharesService = (name: string): boolean => peers.mayStore(name, serviceKinds.labels());
+  const keepsPost = (): boolean =>
+    serviceKinds.labels().length > serviceKinds.customLabels().length;
+  const sharesService = (name: string): boolean =>
+    peers.mayStore(name, serviceKinds.customLabels());
 
   /** Also the round-robin queue. A peer keeps its place and its cursor while it is unreachable. */
   const subscriptions = new Map<string, Subscription>();
@@ -121,7 +124,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   /** The parts that somebody is waiting for. */
   const waiting = new Map<FeedPart, { promise: Promise<void>; resolve(): void }>();
   const isWanted = (part: FeedPart): boolean =>
-    part !== "older" || waiting.has(part) || !hasWindow();
+    part === "post" ? keepsPost() : part !== "older" || waiting.has(part) || !hasWindow();
 
   const read: AntiEntropy["read"] = async (parts) => {
     const outcomes = new Map<string, PollOutcome>();
@@ -176,7 +179,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   const periodMsFor = (peerCount: number): number => {
     const role = isResident(me.name) ? "bootstrapPeer" : "bootstrapped";
     const { min, max } = periodsMs[trust.policy().reconstructsLives ? "equalPeer" : role];
-    const maxMs = serviceKinds.labels().length > 0 ? maxServicePeriodMs : max;
+    const maxMs = serviceKinds.customLabels().length > 0 ? maxServicePeriodMs : max;
     return clamp(Math.floor(cycleMs / peerCount), min, maxMs);
   };
 

@@ -60,7 +60,10 @@ export async function completeHistory(
     return undefined;
   const primary = peers.primary();
   const stored = primary === undefined ? undefined : feeds.subscriptionTo(primary).interests();
-  if (stored !== undefined && nara.serviceKinds.labels().some((label) => !stored.includes(label)))
+  if (
+    stored !== undefined &&
+    nara.serviceKinds.customLabels().some((label) => !stored.includes(label))
+  )
     return err({ code: "unknown-kind" });
   return undecided.length > 0 ? err({ code: "key-conflict", names: undecided }) : ok(undefined);
 }

@@ -155,6 +155,10 @@ export const historyService = builtInService({
         }
         return isFetched();
       },
+      /** Resolves when the kept postcards have arrived, which may be never. */
+      whenPostArrives: () => feeds.want("post"),
+      /** Returns whether any of our naras could supply the history. */
+      hasSource: (): boolean => feeds.sources().length > 0,
       ...own,
       deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,

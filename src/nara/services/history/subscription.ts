@@ -77,7 +77,7 @@ interface ReadAhead {
   page: PeerResult<FeedResponse> | undefined;
 }
 
-const eventParts = ["own", "latest", "older"] as const;
+const eventParts = ["own", "latest", "older", "post"] as const;
 /** A poll ends after this time or this many requests, and the next continues from there. */
 const maxPollMs = 30_000;
 const requestsPerPoll = { trusted: 20, untrusted: 4 };

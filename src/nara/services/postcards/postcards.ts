@@ -105,6 +105,7 @@ export const postcardsService = builtInService({
     const journeys = createJourneys(me);
     const changes = createListeners<void>();
     changes.add(nara.viewChanged);
+    let keep: ((card: Postcard) => Promise<void>) | undefined;
     let carriedCount = 0;
     let carriedCards: readonly CarriedPostcard[] = [];
     const notice = nara.register(journeyComplete(journeys.isPending));
@@ -301,6 +302,7 @@ export const postcardsService = builtInService({
       // Register before sending, because the postcard may return before the first carrier responds.
       journeys.start(card, nowMs(nara));
       changes.notify();
+      const keeping = script ? undefined : keep?.(card);
       let mayTravel = false;
       const sendCardTo = sendTo(card);
       const offer = () =>
@@ -318,6 +320,7 @@ export const postcardsService = builtInService({
       if (result.ok) journeys.markTaken(card.id, result.value);
       else if (!mayTravel) journeys.forget(card.id);
       changes.notify();
+      await keeping;
       if (result.ok || mayTravel || journeys.progressOf(card.id) === "home") return ok(card);
       const detail = `${result.error.name}: ${result.error.message}`;
       return err({ code: "postcard-not-taken", detail });
@@ -344,6 +347,10 @@ export const postcardsService = builtInService({
     return {
       carry,
       send,
+      /** Sets what stores the text of each postcard that the user sends, while the postcard travels. */
+      setKeeper(keeper: typeof keep): void {
+        keep = keeper;
+      },
       /** Returns this nara's postcards that have returned, newest first. */
       home: journeys.gallery,
       progressOf: journeys.progressOf,

@@ -2,6 +2,7 @@
 
 import { createEffect, createMemo, createSignal, on } from "solid-js";
 import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
+import { maxSleepingGuests } from "../../../app/view/sleeping-guest.ts";
 import type { EmbeddedNara, NeighbourView } from "../../../app/view/view.ts";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { createQueryWith } from "../../context/query.ts";
@@ -88,6 +89,12 @@ export function createCompany(options: CompanyOptions) {
     /** The neighbours on the stage. */
     cast,
     sleepers,
+    /** The readers of the last week, including the user. */
+    thisWeek() {
+      const listed = recentGuests.value() ?? [];
+      const others = listed.filter(({ name }) => name !== me.name && name !== options.keptName());
+      return { count: others.length + 1, mayBeMore: listed.length >= maxSleepingGuests };
+    },
     /** The activities of the last scene. */
     played,
     isHostHere,

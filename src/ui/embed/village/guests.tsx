@@ -265,7 +265,7 @@ export const Guests = (props: GuestsProps) => {
       ref={root}
     >
       <header>
-        <p class="how-many">{shown.hereText(texts, neighbours())}</p>
+        <p class="how-many">{shown.hereText(texts, neighbours(), company()?.thisWeek())}</p>
         {props.offer}
       </header>
       <VillageStage

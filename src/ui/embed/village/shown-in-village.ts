@@ -37,9 +37,18 @@ export const neighboursIn = (
 ): readonly NeighbourView[] =>
   neighbours.filter(({ name, online }) => online === "ONLINE" && isShownBeside(hostName, name));
 
-/** Returns a sentence with the number of visitors, including the user. */
-export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView[]): string =>
-  texts.guestsHere(neighbours.filter(({ name }) => isGuest(name)).length + 1);
+/**
+ * Returns a sentence with the number of visitors, including the user. A lone reader also learns how many
+ * have been there this week, as far as the server lists them.
+ */
+export function hereText(
+  texts: VillageTexts,
+  neighbours: readonly NeighbourView[],
+  { count, mayBeMore } = { count: 1, mayBeMore: false },
+): string {
+  const here = neighbours.filter(({ name }) => isGuest(name)).length + 1;
+  return here > 1 || count === 1 ? texts.guestsHere(here) : texts.guestsThisWeek(count, mayBeMore);
+}
 
 /** Moves visitors before residents. The sort is stable. */
 export const guestsFirst = (naras: readonly NeighbourView[]): readonly NeighbourView[] =>

@@ -81,6 +81,18 @@ export const Sites = () => {
           )}
         </For>
       </ul>
+      <Show when={client.view.sites.all.length > 0}>
+        <label class="setting">
+          <span>{texts.showNickname}</span>
+          <input
+            type="checkbox"
+            checked={client.view.sites.showsNickname}
+            onChange={({ currentTarget }) =>
+              feedback.request("showNicknameOnSites", [currentTarget.checked])
+            }
+          />
+        </label>
+      </Show>
       <p class="help" role="status">
         {(client.view.sites.all.length > 0 || hasChanged()) &&
           texts.states[client.view.sites.state]}

@@ -137,6 +137,7 @@ const ExtremeOpinions = () => {
     const isCurrent = cloutStateOf(view.clout, isCutOff(view)) === "current";
     return isCurrent && tenthsOf(view.clout?.points ?? 0) <= 0 && !view.preferences.readOnly;
   });
+  const hasClout = (): boolean => tenthsOf(view.clout?.points ?? 0) !== 0;
   const extremes = createMemo(() => {
     const telling = findExtremes(query.value() ?? []).filter(
       (opinion) => !("cause" in opinion && opinion.cause === "nothing"),
@@ -150,7 +151,7 @@ const ExtremeOpinions = () => {
       <Show when={offersAction()}>
         <CloutSuggestion />
       </Show>
-      <Show when={extremes().length === 0}>
+      <Show when={extremes().length === 0 && (hasClout() || query.error())}>
         <NetworkLink select={{ tab: "opinions" }}>{query.error() ?? texts.seeOpinions}</NetworkLink>
       </Show>
     </div>

@@ -1,4 +1,5 @@
 /** The Home page: the user's nara in its landscape, its aura and clout, notices, and the diary. */
+
 import { createEffect, createSignal, For, onCleanup } from "solid-js";
 import { hueNameOf } from "../../../shared/creature/drawing.ts";
 import { describeAura, Swatch } from "../../components/aura.tsx";
@@ -18,6 +19,7 @@ import {
 import { PresentAtDoor } from "../residents/residents.tsx";
 import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary.tsx";
+import { FirstSteps, useFirstStep } from "./first-steps.tsx";
 import { createBirthSteps, Hero } from "./hero.tsx";
 import { MissedNews } from "./missed-news.tsx";
 import {
@@ -55,12 +57,13 @@ export const Home = () => {
     startQueue.setPaused(false);
   });
   const [isNapping, setNapping] = createSignal(false);
+  const firstStep = useFirstStep();
   const slot = createNoticeSlot();
   const showsDream = slot.claim("dream", () => client.view.dreams.today.state === "dream");
 
   return (
     <NoticeSlotContext.Provider value={slot}>
-      <div class="home">
+      <div class="home" data-first-step={firstStep()}>
         <Hero
           birth={birth}
           sleep={isNapping() ? "asleep" : showsDream() ? "stirring" : undefined}
@@ -97,6 +100,7 @@ export const Home = () => {
               <RecoveryOffer />
               <NapOfferSlot isAsleep={isNapping()} onSleepChange={setNapping} />
               <NamePrompt />
+              <FirstSteps step={firstStep()} />
               <InstallOffer />
             </div>
           </Deferred>

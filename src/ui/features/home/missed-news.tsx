@@ -1,6 +1,6 @@
 /**
  * The card with which Home greets a returning user: the teases, waves and stamps that other people
- * have left for the nara, each with a button to answer it, and the pats of each site.
+ * have left for the nara, each with a button to answer it, the pats of each site, and the number of postcards.
  *
  * A gesture is missed if it is unread, and dates from before the user's return. It then stays on the
  * card until the user dismisses that or closes the page, even once it has been marked as read.
@@ -26,6 +26,7 @@ import { hiddenWords, Prose } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { findFriend, subjectOf } from "../../contacts/friend-names.ts";
 import { useIsPageInSight } from "../../contacts/read-marks.ts";
+import { listUnreadPostcards } from "../../contacts/unread-postcards.ts";
 import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
@@ -112,8 +113,13 @@ export function trackMissedNews(): void {
       .filter(({ id, atMs }) => atMs < returnedAtMs && !collected.has(id))
       // Wait until the nara has fetched all its events, or the rows would move under the user's finger.
       .filter(({ mail, type }) => mail !== undefined || type === "pats" || view.clout?.isCurrent);
-    for (const { id } of added) collected.add(id);
-    if (added.length > 0) setMissedIds((ids) => new Set([...ids, ...added.map(({ id }) => id)]));
+    // A newborn nara has not been away.
+    const cards = listUnreadPostcards(view).filter(
+      ({ id, atMs }) => atMs < returnedAtMs && page.lastAppearance && !collected.has(id),
+    );
+    const addedIds = [...added, ...cards].map(({ id }) => id);
+    for (const id of addedIds) collected.add(id);
+    if (addedIds.length > 0) setMissedIds((ids) => new Set([...ids, ...addedIds]));
   });
 }
 
@@ -139,7 +145,10 @@ export const MissedNews = () => {
   );
   const senderCount = (): number => groups().rows.length + groups().folded.length;
   const pats = createMemo(() => groupPats(listPats(page).filter(({ id }) => missedIds().has(id))));
-  const isShown = useNoticeSlot("news", () => senderCount() + pats().size > 0);
+  const postcards = createMemo(() =>
+    listUnreadPostcards(page.client.view).filter(({ id }) => missedIds().has(id)),
+  );
+  const isShown = useNoticeSlot("news", () => senderCount() + pats().size + postcards().length > 0);
   markShownGestures(isShown);
   const [isUnfolded, setUnfolded] = createSignal(false);
   const dismiss = (): void => {
@@ -155,6 +164,16 @@ export const MissedNews = () => {
           <h2>{texts.title}</h2>
           <LinkButton onClick={dismiss}>{page.catalogue.notices.dismiss}</LinkButton>
         </header>
+        <Show when={postcards().length > 0}>
+          <ul class="stories">
+            <li>
+              <Link view="post" search="?week" class="story">
+                <Face name={postcards()[0]?.from.name ?? ""} size={44} />
+                <p>{texts.postcards(postcards().length)}</p>
+              </Link>
+            </li>
+          </ul>
+        </Show>
         <Show when={pats().size > 0}>
           <ul class="stories">
             <Rows each={[...pats().keys()]}>

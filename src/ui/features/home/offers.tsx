@@ -154,7 +154,7 @@ export const LostDeviceQuestion = () => {
  * Returns whether to ask for a nickname. False if the user has already chosen a nickname or skipped
  * the question, or if the nara was restored instead of newly created.
  */
-const isNamePromptOpen = ({ client, flags }: PageContext): boolean =>
+export const isNamePromptOpen = ({ client, flags }: PageContext): boolean =>
   !flags.has("name-asked") && !client.isRestored() && client.view.preferences.nickname === "";
 
 /**

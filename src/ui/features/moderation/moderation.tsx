@@ -168,10 +168,15 @@ export const AbuseReportSheet = (props: { readonly name: string }) => {
       };
     }
     if (postcardId === null) return { selection: { type: "profile" } };
-    const card = client.view.postcards.carriedCards.find(({ id }) => id === postcardId);
+    const { postcards, keptPostcards } = client.view;
+    const card = [...postcards.carriedCards, ...keptPostcards.cards].find(
+      ({ id }) => id === postcardId,
+    );
     if (card === undefined) return undefined;
     const text = query.has("folded") ? undefined : (card.foldedMessage ?? card.message);
-    return { selection: { type: "postcard", signedCard: card.signedCard }, text };
+    return "signedCard" in card
+      ? { selection: { type: "postcard", signedCard: card.signedCard }, text }
+      : { selection: { type: "event", id: card.id }, text };
   };
   // After a block, the nara no longer supplies the text, but the item can still be reported.
   const [item] = createResource<ReportableItem | undefined, NamedKey>(

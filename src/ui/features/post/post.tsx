@@ -8,6 +8,7 @@ import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show
 import { albumItemsOf, postcardOf, returnedCards } from "../../../app/view/album-items.ts";
 import type { FriendView, PendingPostcard } from "../../../app/view/view.ts";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
+import type { CarriedPostcard as CarriedCard } from "../../../nara/services/postcards/postcards-view.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
@@ -15,12 +16,14 @@ import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog, Page, PageSection } from "../../components/layout.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { subjectOf, useFriendName, useSubject } from "../../contacts/friend-names.ts";
+import { listUnreadPostcards } from "../../contacts/unread-postcards.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
 import { useAlbum } from "./album-items.ts";
 import { travelStatus } from "./journey.ts";
+import { KeptPostcards } from "./kept-postcards.tsx";
 import { isDeliveryError } from "./letters/letter-display.ts";
 import {
   byLatestLetter,
@@ -86,6 +89,9 @@ const Postcards = () => {
   const latestId = createMemo(() => cards().home[0]?.id);
   createEffect(on(latestId, showReturned, { defer: true }));
   const address = useLocation();
+  /** What the user has missed comes before the form. The order stays while the page is open. */
+  const isCatchingUp =
+    address.search === "?week" || (!address.search && listUnreadPostcards(client.view).length > 0);
   // A query string prefills a postcard or selects one to reply to, so scroll to the postcards. Wait
   // one frame, because the router first scrolls to the top.
   onMount(() => address.search && requestAnimationFrame(() => section.scrollIntoView()));
@@ -96,9 +102,11 @@ const Postcards = () => {
     const sender = new URLSearchParams(address.search).get("answer");
     return cards().carriedCards.find(({ from }) => from.name === sender);
   });
+  const isKept = ({ from, id }: CarriedCard): boolean =>
+    client.view.keptPostcards.cards.some((it) => it.from.key === from.key && it.journeyId === id);
   const otherCarried = () =>
     cards()
-      .carriedCards.filter((card) => card !== cardToReplyTo())
+      .carriedCards.filter((card) => card !== cardToReplyTo() && !isKept(card))
       .sort((a, b) => Number(names.isPerson(b.from.name)) - Number(names.isPerson(a.from.name)));
 
   return (
@@ -114,6 +122,9 @@ const Postcards = () => {
             <CarriedPostcard card={card()} isOpen />
           </ul>
         )}
+      </Show>
+      <Show when={isCatchingUp}>
+        <KeptPostcards />
       </Show>
       <Show when={!client.lacks("mesh")}>
         <PostcardForm />
@@ -145,6 +156,9 @@ const Postcards = () => {
             </Rows>
           </ul>
         </PageSection>
+      </Show>
+      <Show when={!isCatchingUp}>
+        <KeptPostcards />
       </Show>
       <Show when={otherCarried().length > 0}>
         <PageSection title={texts.carriedTitle}>

@@ -12,6 +12,7 @@ import type {
   CompletedPostcard,
   PostcardHop,
 } from "../../../app/view/view.ts";
+import type { Stamp } from "../../../nara/events/gestures.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";
@@ -57,9 +58,14 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
   const auraOf = (name: string): Aura | undefined =>
     [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name)?.aura;
   const hidden = (): number => props.card.hops.length - maxPostmarks;
-  const stampReplies = createMemo(() =>
-    listStampReplies(props.card.id, props.ownCards, client.view.activities, client.view.me.name),
-  );
+  const stampReplies = createMemo(() => {
+    const { activities, keptPostcards, me } = client.view;
+    const direct = listStampReplies(props.card.id, props.ownCards, activities, me.name);
+    const later = keptPostcards.cards
+      .filter(({ from, journeyId }) => from.key === me.publicKey && journeyId === props.card.id)
+      .flatMap((card) => card.stamps.map(({ name: actor, stamp }) => ({ actor, stamp })));
+    return [...later, ...direct.filter(({ actor }) => !later.some((it) => it.actor === actor))];
+  });
   return (
     <li class="card-home">
       <article class="postcard" aria-labelledby={`${props.id}-message`}>
@@ -192,7 +198,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
   const texts = useViewTexts("postcards");
   const { timeAgo } = useTexts("common");
   const feedback = createFeedback();
-  const replyWithStamp = async (stamp: (typeof stamps)[number]): Promise<void> => {
+  const replyWithStamp = async (stamp: Stamp): Promise<void> => {
     if (feedback.busy()) return;
     const { id } = props.card;
     await feedback.request("answerPostcard", [id, stamp]);
@@ -235,19 +241,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
           </p>
         </Show>
         <Show when={hasAuthor() && !fold.isClosed() && props.card.answer === undefined}>
-          <details class="stamps" open={props.isOpen}>
-            <summary>{texts.replyWithStamp}</summary>
-            <fieldset aria-busy={feedback.busy()}>
-              <legend class="hidden">{texts.stamp}</legend>
-              <For each={stamps}>
-                {(stamp) => (
-                  <button type="button" class="round" onClick={() => replyWithStamp(stamp)}>
-                    {stamp}
-                  </button>
-                )}
-              </For>
-            </fieldset>
-          </details>
+          <StampChoice isOpen={props.isOpen} isBusy={feedback.busy()} onChoose={replyWithStamp} />
           <Feedback feedback={feedback} />
         </Show>
       </div>
@@ -256,6 +250,29 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
         item={{ postcard: props.card.id, ...(fold.isClosed() && { folded: "yes" }) }}
       />
     </li>
+  );
+};
+
+export const StampChoice = (props: {
+  readonly isOpen?: boolean | undefined;
+  readonly isBusy: boolean;
+  readonly onChoose: (stamp: Stamp) => void;
+}) => {
+  const texts = useViewTexts("postcards");
+  return (
+    <details class="stamps" open={props.isOpen}>
+      <summary>{texts.replyWithStamp}</summary>
+      <fieldset aria-busy={props.isBusy}>
+        <legend class="hidden">{texts.stamp}</legend>
+        <For each={stamps}>
+          {(stamp) => (
+            <button type="button" class="round" onClick={() => props.onChoose(stamp)}>
+              {stamp}
+            </button>
+          )}
+        </For>
+      </fieldset>
+    </details>
   );
 };
 
@@ -301,12 +318,13 @@ export const PostcardForm = () => {
     const cannotReturn = view.mesh.address === undefined && view.plaza.state === "open";
     if (cannotReturn) return texts.cannotReturn;
     const atMs = nextCreditMs();
-    if (atMs === undefined) return texts.everybodyReads;
+    const reach = client.offers("kept-postcards") ? texts.keptForAWeek : texts.keptWhileAwake;
+    if (atMs === undefined) return reach;
     // Go naras credit every postcard.
     const hasOutsiders = view.neighbours.some(
       ({ name, online }) => online === "ONLINE" && ["go", "program"].includes(names.kindOf(name)),
     );
-    return `${texts.everybodyReads} ${texts.earnsNothing(dates.time(atMs), hasOutsiders)}`;
+    return `${reach} ${texts.earnsNothing(dates.time(atMs), hasOutsiders)}`;
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {

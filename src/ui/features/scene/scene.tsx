@@ -217,7 +217,11 @@ export const Scene = (props: SceneProps) => {
                   <Link view="nara" subject={name} label={texts.onHill(shownName(name))}>
                     <span class="figure">
                       <Creature appearance={appearance()} asleep={isAsleep(name)} />
-                      <span class="name-tag" aria-hidden="true">
+                      <span
+                        class="name-tag"
+                        aria-hidden="true"
+                        data-mark={names.kindOf(name) === "resident" ? texts.resident : undefined}
+                      >
                         <NaraName name={name} />
                       </span>
                     </span>

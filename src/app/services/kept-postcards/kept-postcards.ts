@@ -1,0 +1,228 @@
+/** Keeps the user's postcards in the village, and lists everybody's (post-events.ts). */
+
+import * as v from "valibot";
+import { createListeners } from "../../../nara/base/listeners.ts";
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { waitAtMost } from "../../../nara/base/retry.ts";
+import { cleanText, cutText, postcardLimit } from "../../../nara/codec/written-text.ts";
+import { type Stamp, stamps } from "../../../nara/events/gestures.ts";
+import { isPostKind, postTtlMs } from "../../../nara/events/service-event.ts";
+import type { SyncEvent } from "../../../nara/events/sync-event.ts";
+import type { Postcard } from "../../../nara/mesh/wire/protocol.ts";
+import { builtInService } from "../../../nara/runtime/service.ts";
+import { command, shortText } from "../../../nara/runtime/service-api.ts";
+import type { ServiceEvent, ServiceEventKind } from "../../../nara/runtime/stored-event.ts";
+import { toServiceEvent } from "../../../nara/runtime/stored-event.ts";
+import { historyService } from "../../../nara/services/history/history.ts";
+import { postcardsService } from "../../../nara/services/postcards/postcards.ts";
+import { cardEvent, chooseSlot, postStoreService, slotCounts, stampEvent } from "./post-events.ts";
+
+/**
+ * A postcard that the village keeps for a week.
+ *
+ * @category View
+ */
+export interface KeptPostcard {
+  readonly id: string;
+  /** The id under which it has travelled, as `sendPostcard` has returned it. Its author has chosen it. */
+  readonly journeyId: string;
+  /** The author, whose signature has been verified. */
+  readonly from: { readonly name: string; readonly key: string };
+  /** The text. Empty if the text is in `foldedMessage` instead. */
+  readonly message: string;
+  /** The text of a stranger's postcard. Show it only to a person who asks to see it. */
+  readonly foldedMessage?: string;
+  readonly atMs: number;
+  /** Whether another nara has confirmed that it stores the card. Only an own card can lack that. */
+  readonly isKept: boolean;
+  /** The answers, oldest first, and at most one from each nara. */
+  readonly stamps: readonly PostcardStamp[];
+  /** The stamp with which this nara has answered, if it has. */
+  readonly answer: string | undefined;
+}
+
+/**
+ * An answer to a kept postcard.
+ *
+ * @category View
+ */
+export interface PostcardStamp {
+  /** Who has answered. */
+  readonly name: string;
+  readonly stamp: string;
+  readonly atMs: number;
+}
+
+/**
+ * The week's postcards of the village.
+ *
+ * @category View
+ */
+export interface KeptPostcardsView {
+  /** Newest first. */
+  readonly cards: readonly KeptPostcard[];
+  /** False until the earlier cards have arrived, which they do after the rest of the history. */
+  readonly isLoaded: boolean;
+}
+
+/** How long a command waits for the earlier cards, and for a confirmation. */
+const timeoutMs = 10_000;
+/** A journey that is retried within this time needs no new event. */
+const retryWindowMs = 3_600_000;
+
+export const keptPostcardsService = builtInService({
+  name: "kept-postcards",
+  needs: { store: postStoreService, history: historyService, postcards: postcardsService },
+  viewIntervalMs: 200,
+  setup(nara, { history, postcards }) {
+    const { me, ledger } = nara;
+    const changes = createListeners<void>(nara.log);
+    const unconfirmed = new Set<string>();
+    let isLoaded = false;
+    let cache: KeptPostcardsView | undefined;
+
+    const refresh = (): void => {
+      cache = undefined;
+      nara.viewChanged();
+      changes.notify();
+    };
+    const nowMs = (): number => msOf(nara.clock.nowNs());
+
+    /** The gate is applied to the view, which differs between a page and a program. */
+    const read = <Payload>(kind: ServiceEventKind<Payload>): ServiceEvent<Payload>[] =>
+      ledger
+        .ofKind("service")
+        .filter(({ payload }) => payload.kind === kind.kind)
+        .map((event) => toServiceEvent(kind, event))
+        .filter(({ atMs }) => nowMs() - atMs < postTtlMs)
+        .sort((a, b) => a.atMs - b.atMs);
+    const readOwn = <Payload>(kind: ServiceEventKind<Payload>) =>
+      read(kind).filter(({ authorKey }) => authorKey === me.publicKey);
+
+    /** Returns the stamps by the name of a card's author and its journey. */
+    const groupStamps = () => {
+      const groups = new Map<string, Map<string, PostcardStamp>>();
+      for (const { author: name, atMs, payload } of read(stampEvent)) {
+        const card = `${payload.author} ${payload.journey}`;
+        const stamp = stamps.find((known) => known === payload.stamp);
+        if (stamp === undefined || name === payload.author) continue;
+        groups.set(card, (groups.get(card) ?? new Map()).set(name, { name, stamp, atMs }));
+      }
+      return groups;
+    };
+
+    const listCards = (): KeptPostcard[] => {
+      const groups = groupStamps();
+      return read(cardEvent)
+        .map(({ id, author, authorKey, atMs, payload }): KeptPostcard => {
+          const answers = groups.get(`${author} ${payload.journey}`);
+          return {
+            id,
+            journeyId: payload.journey,
+            from: { name: author, key: authorKey },
+            message: cutText(cleanText(payload.text), postcardLimit).trim(),
+            atMs,
+            isKept: !unconfirmed.has(id),
+            stamps: [...(answers?.values() ?? [])],
+            answer: answers?.get(me.name)?.stamp,
+          };
+        })
+        .filter(({ message }) => message !== "")
+        .reverse();
+    };
+    const view = (): KeptPostcardsView => (cache ??= { cards: listCards(), isLoaded });
+
+    /** Without its earlier events, this nara could overwrite a slot although another is free. */
+    const whenSlotsAreKnown = async (): Promise<void> => {
+      if (!isLoaded && history.hasSource())
+        await waitAtMost(nara, timeoutMs, history.whenPostArrives());
+    };
+
+    const confirm = async (emitted: Result<ServiceEvent, unknown>) => {
+      if (!emitted.ok) return err({ code: "not-sent" });
+      let isConfirmed = false;
+      const delivered = history.deliveryOf(emitted.value.id).then(({ ok }) => (isConfirmed = ok));
+      await waitAtMost(nara, timeoutMs, delivered);
+      return isConfirmed ? ok(undefined) : err({ code: "unconfirmed" });
+    };
+
+    const keep = async ({ id: journey, message: text }: Postcard): Promise<void> => {
+      await whenSlotsAreKnown();
+      const own = readOwn(cardEvent).filter(({ payload }) => payload.text !== "");
+      const same = own.find(({ payload }) => payload.text === text);
+      if (same && nowMs() - same.atMs < retryWindowMs) return;
+      const slot = same?.payload.slot ?? chooseSlot(own, slotCounts.cards);
+      const emitted = nara.emit(cardEvent, { slot, journey, text });
+      if (!emitted.ok) return nara.log.info(`cannot keep a postcard: ${emitted.error.message}`);
+      const { id } = emitted.value;
+      unconfirmed.add(id);
+      refresh();
+      void history.deliveryOf(id).then(({ ok }) => ok && unconfirmed.delete(id) && refresh());
+    };
+
+    const answer = async (id: string, stamp: Stamp) => {
+      await whenSlotsAreKnown();
+      const card = view().cards.find((it) => it.id === id && it.from.key !== me.publicKey);
+      if (card === undefined) return err({ code: "forgotten-postcard" });
+      const [author, journey] = [card.from.name, card.journeyId];
+      const own = readOwn(stampEvent);
+      const earlier = own.find(({ payload: it }) => it.author === author && it.journey === journey);
+      const slot = earlier?.payload.slot ?? chooseSlot(own, slotCounts.stamps);
+      // Whoever has carried the card answers its author directly too, as any carrier does.
+      const isCarried = postcards.views
+        .postcards()
+        .carriedCards.some(
+          (it) => it.id === journey && it.from.key === card.from.key && !it.answer,
+        );
+      if (isCarried) void postcards.commands.answerPostcard.run(journey, stamp);
+      return confirm(nara.emit(stampEvent, { slot, author, journey, stamp }));
+    };
+
+    const withdraw = async (id: string) => {
+      await whenSlotsAreKnown();
+      const card = readOwn(cardEvent).find((it) => it.id === id);
+      if (card === undefined) return err({ code: "forgotten-postcard" });
+      return confirm(nara.emit(cardEvent, { slot: card.payload.slot, journey: "", text: "" }));
+    };
+
+    postcards.setKeeper(keep);
+    const refreshAfter = ({ event }: { readonly event: SyncEvent }): void => {
+      if (event.kind === "service" && isPostKind(event.payload.kind)) refresh();
+    };
+    ledger.onAdd(refreshAfter);
+    ledger.onRemove((removed) => {
+      unconfirmed.delete(removed.event.id);
+      refreshAfter(removed);
+    });
+
+    return {
+      onChange: changes.add,
+      /** Returns the stamps for this nara's postcards, also for those that have expired since. */
+      listOwnStamps: () =>
+        [...groupStamps()].flatMap(([card, answers]) => {
+          const [author, journeyId = ""] = card.split(" ");
+          return author === me.name
+            ? [...answers.values()].map((it) => ({ ...it, journeyId }))
+            : [];
+        }),
+      start() {
+        void history.whenPostArrives().then(() => {
+          isLoaded = true;
+          refresh();
+        });
+      },
+      views: { keptPostcards: view },
+      commands: {
+        /** Answers a kept postcard with a stamp, and succeeds once that is stored. */
+        stampPostcard: command({
+          takes: [shortText, v.picklist(stamps)],
+          sends: true,
+          run: answer,
+        }),
+        /** Takes an own kept postcard back, and succeeds once that is stored. */
+        withdrawPostcard: command({ takes: [shortText], sends: true, run: withdraw }),
+      },
+    };
+  },
+});
