@@ -34,8 +34,7 @@ export async function reportArrivals({ isSmall, baseline }: BenchOptions): Promi
 async function measureArrivals(checkout: string, isSmall: boolean) {
   const [count, pauseMs] = isSmall ? [3, 50] : [24, 1000];
   await using server = await startBuiltServer([], [], checkout);
-  const entry = pathToFileURL(resolve(checkout, "entries/node.js")).href;
-  const { createNara }: Library = await import(entry);
+  const { createNara } = await loadLibrary(checkout);
   const counter = await openByteCounter(server.port);
   const arrive = async (index: number) => {
     const url = index === 0 ? counter.url : server.url;
@@ -68,6 +67,51 @@ async function measureArrivals(checkout: string, isSmall: boolean) {
     idleMs,
   };
 }
+
+/** Prints what an idle minute costs in a closed village, as more of its members wake up. */
+export async function reportClub(isSmall: boolean): Promise<void> {
+  const [sizes, pauseMs] = isSmall ? [[2], 20] : [[12, 30, 100], 1000];
+  await using server = await startBuiltServer();
+  const { createNara } = await loadLibrary(".");
+  const counter = await openByteCounter(server.port);
+  const founder = await createNara({ server: server.url });
+  await founder.start();
+  // Only the page founds villages, so this command and view are not part of the library's types.
+  await Reflect.get(founder, "foundVillage")("Club");
+  await founder.stop();
+  const keeper = await createNara({ server: counter.url, soul: founder.soul, name: founder.name });
+  await keeper.start();
+  const readCode = (): string | undefined =>
+    Reflect.get(keeper.view(), "closedVillage").current?.code;
+  while (!readCode()) await sleep(100);
+  const naras = [keeper];
+  for (const size of sizes) {
+    while (naras.length < size) {
+      const nara = await createNara({ server: server.url, village: readCode() });
+      await nara.start();
+      naras.push(nara);
+    }
+    await sleep(15 * pauseMs);
+    const [startS, startBytes] = [resourcesOf(server).cpuS, counter.bytes()];
+    await sleep(30 * pauseMs);
+    const awake = keeper
+      .view()
+      .neighbours.filter((it) => it.online === "ONLINE" && it.kind !== "resident");
+    if (!isSmall) checkWork({ what: "members awake", done: awake.length + 1, claimed: size });
+    const [cpuS, kilobytes] = [
+      resourcesOf(server).cpuS - startS,
+      (counter.bytes() - startBytes) / 1000,
+    ];
+    console.log(
+      `  a minute with ${size} members awake: ${(2 * cpuS).toFixed(1)} s of server CPU, ${Math.round(2 * kilobytes)} KB to each`,
+    );
+  }
+  await Promise.all(naras.map((nara) => nara.stop()));
+  counter.close();
+}
+
+const loadLibrary = (checkout: string): Promise<Library> =>
+  import(pathToFileURL(resolve(checkout, "entries/node.js")).href);
 
 /** Forwards connections to a port, and counts the bytes that come back. */
 async function openByteCounter(port: number) {

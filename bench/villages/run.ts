@@ -48,7 +48,7 @@ import { measureVerificationS } from "../support/cpu-baseline.ts";
 import type { BenchOptions } from "../support/options.ts";
 import { runParts } from "../support/options.ts";
 import { printMeasurement } from "../support/report.ts";
-import { reportArrivals } from "./arrivals.ts";
+import { reportArrivals, reportClub } from "./arrivals.ts";
 
 /** Bytes by the kind of message. */
 type BytesByKind = Map<string, number>;
@@ -72,6 +72,7 @@ export const run = (options: BenchOptions): Promise<void> =>
   runParts(options, {
     counts: reportCounts,
     arrivals: () => reportArrivals(options),
+    club: reportClub,
     sizes: reportSizes,
   });
 

@@ -25,7 +25,7 @@ import type { VillageKind } from "../nara/base/village-kinds.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
 import { serverBusy } from "../tunnel/busy-reason.ts";
-import { firstVillage, signedOffReason } from "../tunnel/handshake.ts";
+import { firstVillage, signedOffReason, type VillagePreference } from "../tunnel/handshake.ts";
 import type { ClientSocket } from "./client-socket.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { lastWillTopic, parseCloseReason, withNewClientIds } from "./plaza/mqtt-plaza.ts";
@@ -42,6 +42,8 @@ export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random">
   readonly villageKind?: VillageKind | undefined;
   /** The name of the nara that invited this nara. A new nara asks to join the inviter's village. */
   readonly invitedBy?: string | undefined;
+  /** The link to a closed village. See `VillagePreference`. */
+  readonly door?: Pick<VillagePreference, "link" | "insists"> | undefined;
   /** Opens a socket. Defaults to the global `WebSocket`, which Node 20 does not have. */
   readonly openSocket?: (url: string, protocols: string | string[]) => ClientSocket;
   /** Delays the tunnel's first connection until `mesh.reconnectNow` is called. */
@@ -60,6 +62,7 @@ const noRelay: TunnelClient = {
   village: () => firstVillage,
   isDisplaced: () => false,
   isErased: () => false,
+  hasMoved: () => false,
   nameRefusal: () => undefined,
   ownedName: () => undefined,
   needsUpdate: () => false,
@@ -85,12 +88,12 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
     manualConnect: options.manualConnect,
     identity: { name, id, keyPair, nextNames: nextNamesOf(identity) },
     seed: identity.soul.seed,
-    inVillage: isPlazaOfServer ? { near: options.invitedBy ?? "" } : undefined,
+    inVillage: isPlazaOfServer ? { near: options.invitedBy ?? "", ...options.door } : undefined,
   });
   const plazaIn = (village: number): Plaza =>
     // When the plaza opens, the nara announces its mesh address. Reconnect the tunnel immediately,
     // so that peers can reach that address.
-    withOpenListener(plazaAt(urlOfVillage(plazaUrl, village)), mesh.reconnectNow);
+    withOpenListener(plazaAt(urlOfVillage(plazaUrl, village, mesh.pass?.())), mesh.reconnectNow);
   // The server's own broker allows duplicate client ids (src/relay/plaza/client-session.ts), so
   // `withNewClientIds` is not needed.
   if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, options), mesh, server };
@@ -104,10 +107,11 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
   };
 }
 
-function urlOfVillage(plazaUrl: string, village: number): string {
-  if (village === firstVillage) return plazaUrl;
+function urlOfVillage(plazaUrl: string, village: number, pass: string | undefined): string {
+  if (village === firstVillage && pass === undefined) return plazaUrl;
   const url = new URL(plazaUrl);
   url.searchParams.set("village", String(village));
+  if (pass !== undefined) url.searchParams.set("pass", pass);
   return url.href;
 }
 
@@ -153,7 +157,13 @@ export function plazaAfterWelcome(
   plazaIn: (village: number) => Plaza,
   mesh: Pick<
     TunnelClient,
-    "address" | "village" | "unreachableReason" | "lastCloseReason" | "nameRefusal" | "onChange"
+    | "address"
+    | "village"
+    | "pass"
+    | "unreachableReason"
+    | "lastCloseReason"
+    | "nameRefusal"
+    | "onChange"
   >,
   { clock, random }: Pick<Ports, "clock" | "random">,
 ): Plaza {
@@ -187,14 +197,15 @@ export function plazaAfterWelcome(
       return createFailingPlaza({ error: parseCloseReason(signedOffReason) }).connect(attempt);
     if (mustWait()) return createFailingPlaza(tunnelIsWaiting).connect(attempt);
     let state: "waiting" | "open" | "closed" = "waiting";
-    let village = mesh.village();
+    const currentDoor = (): string => `${mesh.village()} ${mesh.pass?.()}`;
+    let door = currentDoor();
     let refusal: PlazaClosed | undefined;
-    const join = (wanted: number): PlazaLink =>
-      plazaIn(wanted).connect({
+    const join = (wanted: string): PlazaLink =>
+      plazaIn(mesh.village()).connect({
         ...attempt,
         async onOpen() {
           await waitForRelay();
-          if (wanted !== village || state !== "waiting") return;
+          if (wanted !== door || state !== "waiting") return;
           const reason = mesh.unreachableReason();
           const isOverloaded =
             mesh.address() === undefined && mesh.lastCloseReason() === "overloaded";
@@ -206,7 +217,7 @@ export function plazaAfterWelcome(
           attempt.onOpen();
         },
         onClosed(closed) {
-          if (wanted !== village) return;
+          if (wanted !== door) return;
           end();
           attempt.onClosed(refusal ?? (mustWait() ? tunnelIsWaiting : closed));
         },
@@ -216,17 +227,17 @@ export function plazaAfterWelcome(
       stopFollowing();
     };
     const stopFollowing = mesh.onChange(() => {
-      if (mesh.village() === village) return;
+      if (currentDoor() === door) return;
       const staleLink = link;
       // If the plaza has already been reported as open, only close the link. The nara then
       // reconnects and subscribes in the new village.
       if (state === "waiting") {
-        village = mesh.village();
-        link = join(village);
+        door = currentDoor();
+        link = join(door);
       }
       void staleLink.close();
     });
-    let link = join(village);
+    let link = join(door);
     return {
       subscribe: (filter) => link.subscribe(filter),
       publish: (...message) => link.publish(...message),

@@ -69,7 +69,7 @@ export interface NaraCommands {
   sendPostcard(text: string): Promise<Result<string, NaraError>>;
   /**
    * Answers a kept postcard with a stamp, and succeeds once that is stored. A second stamp replaces the
-   * first. After the error `unconfirmed`, the nara keeps trying while it runs.
+   * first, and the 61st of a week the oldest. After the error `unconfirmed`, the nara keeps trying while it runs.
    */
   stampPostcard(id: string, stamp: Stamp): Promise<Result<void, NaraError>>;
   /** Takes one of this nara's kept postcards back, and succeeds once that is stored. */

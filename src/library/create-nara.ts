@@ -23,6 +23,7 @@ import type { Result } from "../nara/base/result.ts";
 import type { HostInfo } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { findVillageCode } from "../shared/secret-reader.ts";
 import { strangerPolicyHeader } from "../shared/server-contract.ts";
 import { watchedFetch } from "../shared/watched-fetch.ts";
 import { mintAsWished, renameAsWished, validatePersonality } from "./attentive.ts";
@@ -218,6 +219,10 @@ function serverNetwork(
     plazaUrl: socketUrl("mqtt", serverUrl),
     relayUrl: socketUrl("tunnel", serverUrl),
     invitedBy: options.invitation && inviterIn(codeIn(options.invitation)),
+    door:
+      options.village === undefined
+        ? undefined
+        : { link: findVillageCode(options.village), insists: true },
     manualConnect: true,
     openSocket(url, protocols) {
       const socket = platform.openSocket(url, protocols, options.headers);

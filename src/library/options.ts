@@ -10,7 +10,7 @@ import { validate } from "../nara/base/validate.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
 import { validateCustomTopics } from "../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../nara/runtime/service.ts";
-import { findInvitationCode } from "../shared/secret-reader.ts";
+import { findInvitationCode, findVillageCode } from "../shared/secret-reader.ts";
 
 /**
  * The options of `createNara`. An invalid or unknown option throws a `TypeError`.
@@ -69,6 +69,11 @@ export interface NaraOptions<Custom extends Service = never> {
    * inviter's friend, also call `acceptInvitation`.
    */
   readonly invitation?: string | undefined;
+  /**
+   * The link to a closed village, in which the nara then lives. `start` rejects with `rejected` if the nara
+   * is no member and the link no longer works. A nara that is removed stays disconnected.
+   */
+  readonly village?: string | undefined;
   /**
    * Custom storage instead of `dataDir` or `database`. It also stores the soul, unless
    * you pass `soul`, so only one `createNara` call may use it at a time. Without any storage,
@@ -131,6 +136,12 @@ const naraSchema = {
   soul: optionalText,
   name: optionalText,
   attentive: v.optional(v.boolean("must be a boolean")),
+  village: v.optional(
+    v.custom(
+      (link) => typeof link === "string" && findVillageCode(link) !== undefined,
+      "must be the link to a closed village",
+    ),
+  ),
   invitation: v.optional(
     v.custom(
       (link) => typeof link === "string" && inviterIn(codeIn(link)) !== undefined,

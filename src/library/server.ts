@@ -69,6 +69,8 @@ export interface NaraServer {
   readonly residents: readonly string[];
   /** The URLs of the residents' web APIs, in the same order. Empty without the option `api`. */
   readonly webApis: readonly string[];
+  /** At the first start with `private`, the link that makes its first user the keeper. */
+  readonly keeperLink?: string | undefined;
   /**
    * Shuts down gracefully: the residents say chau, their state is written, and all connections are
    * closed. Afterwards, the server no longer keeps the process alive. Idempotent.
@@ -108,8 +110,8 @@ export async function startServer(options: NaraServerOptions = {}): Promise<Nara
       new Error(`Cannot start the server: ${withOptionNames(toSingleLine(started.error))}`),
       { code: "start-failed" },
     );
-  const { url, plazaAddresses, residents, webApis, stop } = started.value;
-  return { url, plazaAddresses, residents, webApis, stop, [Symbol.asyncDispose]: stop };
+  const { url, plazaAddresses, residents, webApis, keeperLink, stop } = started.value;
+  return { url, plazaAddresses, residents, webApis, keeperLink, stop, [Symbol.asyncDispose]: stop };
 }
 
 /** Avoids the command's default MQTT port, so that several servers can run side by side. */

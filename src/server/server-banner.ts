@@ -24,14 +24,15 @@ function listResidents(names: readonly string[]): string[] {
 }
 
 const describeServer = (
-  { residents, webApis }: RunningServer,
+  { residents, webApis, keeperLink }: RunningServer,
   { readOnly }: Options,
 ): BannerDetails => ({
   program: "server",
-  fields: { residents, webApis },
+  fields: { residents, webApis, ...(keeperLink && { keeperLink }) },
   lines: [
     ...listResidents(residents),
     ...(webApis.length === 0 ? [] : [`web API    ${webApis.join("  ")}`]),
     ...(readOnly ? ["", "The residents are read-only, so users do not see them."] : []),
+    ...(keeperLink ? ["", "Open this link to become the keeper. It works once:", keeperLink] : []),
   ],
 });

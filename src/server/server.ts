@@ -14,7 +14,7 @@ import type { Nara } from "../nara/nara.ts";
 import { createArrivalQueue } from "../relay/admission/arrival-queue.ts";
 import { createClientIps } from "../relay/admission/client-ips.ts";
 import { createRequestRules } from "../relay/admission/host-and-origin.ts";
-import { hostAndPort } from "../relay/admission/http-server.ts";
+import { hostAndPort, rejectRequest } from "../relay/admission/http-server.ts";
 import { quotaPerHolder } from "../relay/base/name-registry.ts";
 import { withProvisionalNames } from "../relay/base/provisional-names.ts";
 import { type AtStop, startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";
@@ -23,12 +23,15 @@ import { publicAddressFilterOf, resolveHost } from "../relay/mesh/egress-policy.
 import { createRelay } from "../relay/mesh/relay.ts";
 import { addressesOf, type ListeningRelay } from "../relay/process/banner.ts";
 import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
+import { addressOf } from "../shared/addresses.ts";
+import { privateReason } from "../tunnel/handshake.ts";
 import { openBlocklist } from "./access/blocklist.ts";
 import { openRemovals } from "./access/removals.ts";
 import { isServerRunning, serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
 import { createPushEgress } from "./api/push-egress.ts";
+import { createVillageHandlers } from "./api/villages.ts";
 import { createContext } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import type { MetricsSample } from "./base/metrics.ts";
@@ -42,6 +45,7 @@ import { openRecentGuests } from "./residents/recent-guests.ts";
 import { createResidentRelay } from "./residents/resident-mesh.ts";
 import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents.ts";
 import { createDailyQuota, watchCapacity } from "./store/capacity.ts";
+import { openClosedVillages } from "./store/closed-villages.ts";
 import { onStoreError } from "./store/failures.ts";
 import { ensureFormat } from "./store/format.ts";
 import { findStorageKind } from "./store/storage-kind.ts";
@@ -51,6 +55,9 @@ import { upgradeFormat } from "./store/upgrade-format.ts";
 import { createTunnelHooks } from "./tunnel-hooks.ts";
 import { createVillageAssignments } from "./villages/assignments.ts";
 import { openBridge } from "./villages/bridge.ts";
+import { createDoor } from "./villages/door.ts";
+import { createMembership } from "./villages/membership.ts";
+import { openPrivateVillage } from "./villages/private-server.ts";
 import { labelOf, villageNumbered } from "./villages/village-id.ts";
 import { createTcpServer } from "./villages/village-plaza.ts";
 import { createVillages } from "./villages/villages.ts";
@@ -70,6 +77,8 @@ export interface RunningServer extends ListeningRelay {
   readonly residents: readonly string[];
   /** The URLs of the residents' web APIs, in the same order. Empty if web APIs are disabled. */
   readonly webApis: readonly string[];
+  /** The link that makes its first user the keeper, at the first start of a private server. */
+  readonly keeperLink?: string | undefined;
   /** Writes the residents' events to the file of `--export-events`, and logs the result. */
   exportEvents(): Promise<void>;
   /**
@@ -154,12 +163,19 @@ async function startComponents(
     clientIps,
     rules,
   };
+  const isPrivate = options.private;
+  const closedVillages = openClosedVillages(shared);
+  const keeperCode = isPrivate ? await openPrivateVillage(shared) : undefined;
+  const door = createDoor({ ...shared, closedVillages, isPrivate });
+  atStop(door.stop);
+  const membership = createMembership({ ...shared, closedVillages, door });
   const isPlazaShared = isInCluster || uplink !== undefined;
   const villages = createVillages({
     ...shared,
     holdsAddress: (name, address): boolean => relay.connected.holdsAddress(name, address),
     leases,
     occupancy,
+    isPrivate,
     routesGreetings: identities.length > 0 && !isPlazaShared,
     websites: embedOn.map((website) => withoutWww(new URL(website).hostname)),
     uplinkOf: (village) =>
@@ -169,6 +185,7 @@ async function startComponents(
   atStop(villages.stop);
   const assignments = createVillageAssignments({
     rows,
+    door,
     villages,
     villageSize: options.villageSize,
   });
@@ -207,6 +224,16 @@ async function startComponents(
     lookUp: appearances.lookUp,
     notify: notifier?.notify,
     pushHandlers: notifier?.handlers,
+    door,
+    villageHandlers: createVillageHandlers({
+      ...shared,
+      closedVillages,
+      door,
+      membership,
+      assignments,
+      capabilities,
+      notify: notifier?.notify,
+    }),
   });
   atStop(api.stop);
 
@@ -257,8 +284,11 @@ async function startComponents(
     ...shared,
     assignments,
     api,
+    door,
+    membership,
     bootstrapPeersOf: residents.bootstrapPeersOf,
   });
+  const findNobody = async () => undefined;
   const web = createWebServer({
     ...shared,
     ...createServerRoutes({
@@ -267,7 +297,8 @@ async function startComponents(
       villages,
       removals,
       recentGuests,
-      findNara: appearances.find,
+      door,
+      findNara: isPrivate ? findNobody : appearances.find,
       findNickname: appearances.findNickname,
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
     }),
@@ -276,7 +307,7 @@ async function startComponents(
       warn: context.warn,
       publicUrl: publicUrl[0],
       embedOn,
-      findNara: appearances.lookUp,
+      findNara: isPrivate ? findNobody : appearances.lookUp,
     }),
     arrivals,
     certificate,
@@ -294,7 +325,9 @@ async function startComponents(
       relayStatus: relay.status,
     },
     admitTunnel: (connection, dialled) => relay.serveTunnel(connection, dialled, hooks),
-    forwardToNara: relay.forwardToNara,
+    forwardToNara: isPrivate
+      ? async ({ response }) => rejectRequest(response, 403, privateReason)
+      : relay.forwardToNara,
     outages,
   });
   atStop(() => web.close());
@@ -323,10 +356,14 @@ async function startComponents(
 
   const tcpHost = (options.isPlazaTcpRequired && options.lanAddresses[0]) || options.plazaTcpHost;
   const tcpAddresses = ports.mqtt ? [`mqtt://${hostAndPort(tcpHost, ports.mqtt.port)}`] : [];
+  const addresses = addressesOf(options, ports.web.port, uplink?.addresses ?? tcpAddresses);
   return {
-    ...addressesOf(options, ports.web.port, uplink?.addresses ?? tcpAddresses),
+    ...addresses,
     residents: identities.map(({ name }) => name),
     webApis: webApis.urls,
+    keeperLink:
+      keeperCode &&
+      new URL(`${addressOf("join")}#${keeperCode}`, publicUrl[0] ?? addresses.url).href,
     exportEvents: residents.exportEvents,
   };
 }

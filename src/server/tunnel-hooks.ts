@@ -1,10 +1,11 @@
 /**
- * What the server adds to a tunnel of the relay: it turns erased naras away, assigns a village,
+ * What the server adds to a tunnel of the relay: it turns erased naras away, follows a link, assigns a village,
  * counts active users, and serves its API.
  */
 
 import type { BootstrapPeer, Cancel, Clock } from "../nara/base/ports.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
+import type { Blocklist } from "../relay/admission/blocklist.ts";
 import { type Connection, closeCode } from "../relay/admission/connection.ts";
 import { type NameRegistry, type QuotaOf, quotaPerHolder } from "../relay/base/name-registry.ts";
 import {
@@ -13,14 +14,24 @@ import {
   type TunnelHooks,
 } from "../relay/mesh/tunnel-session.ts";
 import type { NaraKey } from "../relay/plaza/last-wills.ts";
-import { erasedReason } from "../tunnel/handshake.ts";
+import {
+  deadLinkReason,
+  erasedReason,
+  firstVillage,
+  movedReason,
+  privateReason,
+} from "../tunnel/handshake.ts";
+import { parseVillageCode } from "../tunnel/village-code.ts";
 import type { Api } from "./api/api.ts";
 import { createApiAllowance, openApiSession } from "./api/api-session.ts";
 import type { Erasures } from "./erasure/erasures.ts";
 import type { DailyQuota } from "./store/capacity.ts";
+import { ignoreStoreError } from "./store/failures.ts";
 import type { Store } from "./store/store.ts";
 import { tables } from "./store/tables.ts";
 import type { VillageAssignments } from "./villages/assignments.ts";
+import type { Door } from "./villages/door.ts";
+import type { Membership } from "./villages/membership.ts";
 
 interface TunnelHooksDeps {
   readonly clock: Clock;
@@ -30,6 +41,9 @@ interface TunnelHooksDeps {
   readonly erasures: Erasures;
   readonly assignments: VillageAssignments;
   readonly api: Api;
+  readonly door: Door;
+  readonly membership: Membership;
+  readonly blocklist: Pick<Blocklist, "hasNara">;
   bootstrapPeersOf(village: number): Promise<readonly BootstrapPeer[]>;
 }
 
@@ -41,7 +55,7 @@ interface TunnelHooksDeps {
 const maxWaitForResidentsMs = 5000;
 
 export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
-  const { clock, erasures, assignments } = deps;
+  const { clock, erasures, assignments, door, membership } = deps;
   const activeUsers = deps.store.table(tables.activeUsers);
   const allowanceOf = quotaPerHolder((clientIp) => createApiAllowance(deps.quotaOf(clientIp)));
   const isErased = ({ name, publicKey }: NaraKey): boolean => erasures.has(name, publicKey);
@@ -54,6 +68,19 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
     return () => clearInterval(renewal);
   };
 
+  /** Makes a nara a member if it brings a link, and has no home yet or insists. */
+  const followLink = async (nara: AuthenticatedNara, { clientIp }: Connection): Promise<void> => {
+    const { name, publicKey: key } = nara;
+    const { link, insists } = nara.villagePreference ?? {};
+    if (link === undefined || deps.blocklist.hasNara(name, key)) return;
+    const village = await assignments.assignedVillageOf(name);
+    // Without villages, only having visited shows that a nara has a home.
+    const hasHome =
+      !door.isPrivate && (village !== undefined || (await activeUsers.get(name)) !== undefined);
+    if (hasHome && !insists) return;
+    await membership.join({ name, key, village, quota: deps.quotaOf(clientIp) }, link);
+  };
+
   return {
     isErased,
     async screen(nara, connection) {
@@ -63,21 +90,46 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
           if (isErased(nara)) connection.contain(() => closeErased(deps, connection, nara));
         }),
       );
+      if (!door.isPrivate) return;
+      // An outsider is refused before it is given a name.
+      await followLink(nara, connection);
+      if (!(await door.mayEnter(firstVillage, nara.publicKey)))
+        connection.close(closeCode.policy, privateReason);
     },
     async admit(nara, connection) {
       const { clientIp } = connection;
-      const seat = await assignments.seat(nara.name, nara.villagePreference, clientIp);
+      const { name, publicKey: key, villagePreference: preference } = nara;
+      if (!door.isPrivate) await followLink(nara, connection);
+      const wanted = preference?.insists && parseVillageCode(preference.link ?? "")?.village;
+      if (wanted && !(await door.passOf(wanted, key)))
+        return void connection.close(closeCode.policy, deadLinkReason);
+      const seat = await assignments.seat(nara, preference, clientIp);
       if (!seat.ok) return void connection.close(closeCode.tryLater, seat.error);
       const { village, plaza, whenReady, leave } = seat.value;
       if (!connection.isOpen()) return void leave();
       connection.onClose(leave);
       connection.onClose(countAsActive(nara.name, connection));
+      const closeMoved = () =>
+        connection.close(closeCode.policy, door.isPrivate ? privateReason : movedReason);
+      // A nara that has asked to move must first get its response.
+      const onMoved = () => void clock.after(200, closeMoved);
+      const pass = door.isClosed(village) ? await door.passOf(village, key) : undefined;
+      if (door.isClosed(village)) {
+        if (pass === undefined) return void closeMoved();
+        door.watch({ village, key }, connection, onMoved, () => void deps.api.notify(key));
+        void membership.renew(village, { name, key }).catch(ignoreStoreError);
+      }
       const bootstrapPeers = await deps.bootstrapPeersOf(village);
       // Only a nara that uses this server's plaza states a preference, and joins after the welcome.
       if (nara.villagePreference !== undefined)
         await waitAtMost(clock, maxWaitForResidentsMs, whenReady());
-      const api = openApiSession(deps.api, { ...nara, village }, connection, allowanceOf(clientIp));
-      return { village, bootstrapPeers, lastWills: plaza.lastWills, api };
+      const api = openApiSession(
+        deps.api,
+        { ...nara, village, onMoved },
+        connection,
+        allowanceOf(clientIp),
+      );
+      return { village, pass, bootstrapPeers, lastWills: plaza.lastWills, api };
     },
   };
 }

@@ -15,6 +15,9 @@ export const addresses = {
   embed: "/nara/:subject/embed",
   invite: "/invite",
   accept: "/accept",
+  village: "/my-village",
+  /** The code of a closed village follows the `#`. */
+  join: "/join",
   aura: "/aura",
   clout: "/clout",
   post: "/post",
@@ -116,6 +119,6 @@ export const portOf = ({ protocol, port }: PageUrl): string =>
   port || (protocol === "https:" ? "443" : "80");
 
 /** Matches the `#` of a link with a secret, if it has been percent-encoded one or more times. */
-const encodedHash = /(?<=\/(?:accept|sign-in|keep)\/?)%(25)*23/i;
+const encodedHash = /(?<=\/(?:accept|join|sign-in|keep)\/?)%(25)*23/i;
 
 export const withDecodedHash = (address: string): string => address.replace(encodedHash, "#");

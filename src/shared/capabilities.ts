@@ -10,6 +10,8 @@ export const allCapabilities = [
   "residents",
   /** Residents store postcards for a week, whatever happens to the server. */
   "kept-postcards",
+  /** Users can found closed villages. */
+  "founding",
   /** Mail waits for a friend who is offline. */
   "mailboxes",
   /** The encrypted user data and souls are stored durably, which recovery requires. */

@@ -3,6 +3,7 @@
  * link codes, recovery links, souls and backups. All of them are ASCII, and none contains
  * whitespace or quote marks, so what happened on the way can be undone without knowing which it is.
  */
+import { parseVillageCode } from "../tunnel/village-code.ts";
 
 /**
  * Undoes encodings and typography. Whatever may have been put between two characters of a secret,
@@ -70,3 +71,7 @@ export function findInvitationCode(text: string): string | undefined {
     /\/accept(?:\?[^#]{0,2000})?#([\w.-]+)/i.exec(joined) ?? /^[\W_]*([\w.-]+)/.exec(joined);
   return match?.[1]?.slice(0, maxCodeLength);
 }
+
+/** Returns the code of a closed village in a link or a message, however it was mangled. */
+export const findVillageCode = (text: string): string | undefined =>
+  parseVillageCode(unmangle(text).replaceAll(" ", ""))?.code;

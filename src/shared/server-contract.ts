@@ -56,7 +56,8 @@ export const erasedMarker = "erased";
  * 8291).
  */
 export interface PushPayload {
-  readonly notice: Notice;
+  /** `pinned`: a keeper of the recipient's village has pinned a postcard. */
+  readonly notice: Notice | "pinned";
   /** The sender. `key` is absent if the sender used an invitation and is not a friend yet. */
   readonly from: { readonly key?: string | undefined; readonly name: string };
   readonly toKey: string;

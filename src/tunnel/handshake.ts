@@ -31,6 +31,13 @@ export const displacedReason = "opened again elsewhere";
 export const erasedReason = "this nara has been erased";
 /** The close reason when a relay that shuts down publishes the nara's last will. */
 export const signedOffReason = "the server has stopped";
+/** The close reason when the nara lives in another village from now on. */
+export const movedReason = "this nara has moved to another village, and must start again";
+/** The close reason when a private server does not know the nara. */
+export const privateReason = "this server admits only naras with an invitation";
+/** The close reason when a nara insists on a closed village that does not admit it. */
+export const deadLinkReason = "the village's link no longer works, or the village is full";
+
 /** The close reason when the server's store fails during a handshake. */
 export const storeFailureReason = "the server's storage is unavailable";
 /**
@@ -105,6 +112,10 @@ export interface VillagePreference {
   readonly village: number;
   /** The name of the friend who invited the nara and whose village it wants to join, or "". */
   readonly near: string;
+  /** The code of a closed village (village-code.ts). A private server considers it for any nara. */
+  readonly link?: string | undefined;
+  /** Whether to follow `link` from any village, and to be refused rather than live elsewhere. */
+  readonly insists?: boolean | undefined;
 }
 
 /**
@@ -144,6 +155,8 @@ export interface TunnelStatus {
 
 export interface Welcome extends TunnelStatus {
   readonly village: number;
+  /** Admits the nara to the plaza of a closed village, for as long as it is a member. */
+  readonly pass?: string | undefined;
   /**
    * Residents of the nara's village, which the nara trusts by configuration. `guides` on the wire.
    */
@@ -187,7 +200,12 @@ const responseSchema = v.object({
   signature: v.string(),
   next: v.optional(v.pipe(v.array(v.string()), v.maxLength(maxNextNames)), []),
 });
-const villagePreferenceSchema = v.object({ village: wholeNumber(0), near: v.string() });
+const villagePreferenceSchema = v.object({
+  village: wholeNumber(0),
+  near: v.string(),
+  link: v.optional(v.string()),
+  insists: v.optional(v.boolean()),
+});
 const addressSchema = v.pipe(v.string(), v.maxLength(255));
 const healthSchema = v.picklist(["unknown", "ok", "failing"]);
 export const relayStatusSchema = v.object({
@@ -203,6 +221,7 @@ const welcomeSchema = v.object({
   ...versionSchema.entries,
   ...statusSchema.entries,
   village: wholeNumber(1),
+  pass: v.optional(v.pipe(v.string(), v.maxLength(255))),
   guides: v.pipe(
     v.array(v.object({ name: v.string(), key: keySchema, address: v.optional(addressSchema) })),
     v.maxLength(maxBootstrapPeers),
@@ -225,6 +244,7 @@ export const encodeWelcome = ({
   address,
   relay,
   village,
+  pass,
   bootstrapPeers,
   hints,
   sessionKey,
@@ -234,6 +254,7 @@ export const encodeWelcome = ({
     address,
     relay,
     village,
+    pass,
     guides: bootstrapPeers.slice(0, maxBootstrapPeers).map(({ name, publicKey }) => ({
       name,
       key: publicKey,
@@ -333,11 +354,12 @@ export function parseChallengeResponse(
 export function parseWelcome(text: string): Result<Welcome> {
   const welcome = parseMessage(welcomeSchema, text);
   if (welcome === undefined) return err("the relay sent an invalid welcome");
-  const { address, relay, village, guides, session } = welcome;
+  const { address, relay, village, pass, guides, session } = welcome;
   return ok({
     address,
     relay,
     village,
+    pass,
     bootstrapPeers: guides.map(({ name, key }) => ({ name, publicKey: key })),
     hints: guides.flatMap(({ name, key, address: meshIp }) =>
       meshIp ? { name, publicKey: key, meshIp } : [],

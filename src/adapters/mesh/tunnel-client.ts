@@ -41,6 +41,7 @@ import {
   displacedReason,
   erasedReason,
   firstVillage,
+  movedReason,
   type NameRefusal,
   parseNameRefusal,
   parseOwnedName,
@@ -92,7 +93,7 @@ export interface TunnelClientOptions extends TunnelEndpoint {
    * Set if the plaza and the relay are on the same server. The relay then assigns the nara to a
    * village, preferably to the village of the nara named in `near`.
    */
-  readonly inVillage?: Pick<VillagePreference, "near"> | undefined;
+  readonly inVillage?: Omit<VillagePreference, "village"> | undefined;
   /** Delays the first connection until `reconnectNow` is called. */
   readonly manualConnect?: boolean | undefined;
 }
@@ -112,6 +113,8 @@ export interface TunnelClient extends MeshTransport {
   isDisplaced(): boolean;
   /** Returns whether the server has erased this nara. If so, the tunnel does not reconnect. */
   isErased(): boolean;
+  /** Returns whether the nara lives in another village now. It must not bring its memory there, so the tunnel stays closed. */
+  hasMoved(): boolean;
   /** Returns why the server has not granted the name, if that is why the tunnel is closed. */
   nameRefusal(): NameRefusal | undefined;
   /** If the name is taken, returns the next name that the nara's key already owns, if any. */
@@ -135,6 +138,8 @@ export function createTunnelClient(
   let tunnel: (Tunnel & { readonly requestPeer: Tunnel["request"] }) | undefined;
   let status: TunnelStatus | undefined;
   let village = 0;
+  let pass: string | undefined;
+  let { inVillage } = settings;
   let bootstrapPeers: readonly BootstrapPeer[] = [];
   /** The addresses in the welcome, by name. Each saves one look-up, and later ones ask the relay. */
   let welcomeHints = new Map<string | undefined, MeshHint>();
@@ -174,13 +179,15 @@ export function createTunnelClient(
   const connect = (): void => {
     cancelRetry = undefined;
     closeTunnel = openTunnel(settings, {
-      villagePreference: settings.inVillage && { ...settings.inVillage, village },
+      villagePreference: inVillage && { ...inVillage, village },
       serve,
       onOpen: (opened, welcome) => {
+        // The nara may have been moved while it was disconnected.
+        if (village !== 0 && welcome.village !== village) return closeTunnel(movedReason);
         openedAtMs = clock.monotonicMs();
         tunnel = { ...opened, requestPeer: withCompression(opened.request) };
         cancelExpiry?.();
-        ({ village, bootstrapPeers } = welcome);
+        ({ village, pass, bootstrapPeers } = welcome);
         welcomeHints = new Map(welcome.hints?.map((hint) => [hint.name, hint]));
         status = welcome;
         lastError = undefined;
@@ -201,7 +208,7 @@ export function createTunnelClient(
         [lastError, lastCloseReason] = [reason, closeReason];
         api.onClosed("disconnected");
         changes.notify();
-        if (isStopped || reason === erasedReason) return;
+        if (isStopped || reason === erasedReason || reason === movedReason) return;
         const delays = closeReason === "lost" ? backoffWhenLost : backoff;
         // Reset the backoff only after a stable connection. The relay allows one tunnel per soul,
         // so two browsers with the same soul would otherwise disconnect each other every second.
@@ -229,8 +236,21 @@ export function createTunnelClient(
     return parseDirectory(fromUtf8(response.value.body));
   };
 
+  const reconnectNow = (): void => {
+    if (cancelRetry === undefined || lastCloseReason === "busy" || lastError === signedOffReason)
+      return;
+    cancelRetry();
+    connect();
+  };
+
   return {
-    server: api.server,
+    server: {
+      ...api.server,
+      knock(link) {
+        inVillage &&= { ...inVillage, link };
+        reconnectNow();
+      },
+    },
     async send(baseUrl, request, { deadlineMs, maxBodyBytes }) {
       if (tunnel === undefined)
         return err({ type: "unreachable", message: "there is no connection to the relay" });
@@ -253,6 +273,8 @@ export function createTunnelClient(
     relayStatus: () => tunnel && status?.relay,
     unreachableReason: () => lastError,
     isDisplaced: () => lastError === displacedReason,
+    pass: () => pass,
+    hasMoved: () => lastError === movedReason,
     isErased: () => lastError === erasedReason,
     nameRefusal: () => parseNameRefusal(lastError, settings.identity),
     ownedName: () => parseOwnedName(lastError, settings.identity),
@@ -260,12 +282,7 @@ export function createTunnelClient(
     lastCloseReason: () => lastCloseReason,
     isLost: () => lastCloseReason === "lost",
     onChange: changes.add,
-    reconnectNow: () => {
-      if (cancelRetry === undefined || lastCloseReason === "busy" || lastError === signedOffReason)
-        return;
-      cancelRetry();
-      connect();
-    },
+    reconnectNow,
     stop: () => {
       isStopped = true;
       api.onClosed("stopped");

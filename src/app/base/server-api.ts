@@ -12,6 +12,7 @@
  *   before they are friends.
  * - A segment is an encrypted chunk of the user data that a user's devices synchronise.
  */
+
 import * as v from "valibot";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import type { Result } from "../../nara/base/result.ts";
@@ -19,6 +20,7 @@ import { keySchema, wholeNumber } from "../../nara/base/schemas.ts";
 import { mailLimits } from "./mail-limits.ts";
 import { type ChangedFingerprints, fingerprintsSchema, removalsSchema } from "./removals.ts";
 import { quietHoursSchema, signedMailSchema, timeSchema, tokenSchema } from "./schemas.ts";
+import { villageMethods } from "./village-api.ts";
 
 export const apiLimits = {
   /**
@@ -138,6 +140,7 @@ const patsSchema = v.object({
 });
 
 export const apiMethods = {
+  ...villageMethods,
   /** Creates the caller's mailbox, or replaces its access lists. */
   "mailbox.update": {
     params: v.object({
@@ -291,11 +294,13 @@ export const apiMethods = {
           signed: v.optional(signedMailSchema),
         }),
         v.object({ type: v.literal("postcard"), signedCard: v.string() }),
-        /** A social event in its wire format. The reported text is its reason. */
+        /** A kept postcard or a social event in its wire format. The text of the latter is its reason. */
         v.object({ type: v.literal("event"), signedEvent: v.string() }),
         v.object({ type: v.literal("profile"), nickname: v.string() }),
       ]),
       comment: text(2000),
+      /** Sends the report to the keepers of the caller's village, instead of to the operator. */
+      isForKeepers: v.optional(v.boolean()),
     }),
     result: empty,
   },
@@ -365,7 +370,9 @@ export interface ServerApi {
     method: Method,
     params: ApiParams<Method>,
   ): Promise<Result<ApiResult<Method>, ApiError>>;
-  /** Calls `listener` when the server reports new mail or a pat. */
+  /** Offers a village's code to a private server that has refused the nara, and connects again. */
+  knock?(code: string): void;
+  /** Calls `listener` when the server reports new mail, a pat, or a change of the nara's closed village. */
   onMail(listener: () => void): () => void;
   /** Calls `listener` when the server reports that naras have been deleted, blocked or unblocked. */
   onRemovals(listener: (changed: ChangedFingerprints) => void): () => void;

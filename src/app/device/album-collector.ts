@@ -1,13 +1,11 @@
 /** Decides what enters the album, and stores it as soon as it happens. */
 
 import type { Cancel } from "../../nara/base/ports.ts";
+import type { ApiOf } from "../../nara/runtime/service.ts";
 import { type Activity, isOneOf } from "../activity/activity.ts";
 import { findRepliedCardId } from "../activity/journeys.ts";
 import type { CharacterId } from "../base/characters.ts";
-import {
-  keptPostcardsService,
-  type PostcardStamp,
-} from "../services/kept-postcards/kept-postcards.ts";
+import { keptPostcardsService } from "../services/kept-postcards/kept-postcards.ts";
 import { albumService } from "../services/user-data/album.ts";
 import {
   type AlbumItem,
@@ -60,7 +58,7 @@ export function collectAlbumItems(
         view,
       ),
       ...view.postcards.carriedCards.flatMap((card) => newsItemOf(card, news, view) ?? []),
-      ...listStampItems(post.listOwnStamps(), stored, view),
+      ...listStampItems(post.listOwnStamps, stored, view),
       ...requested.map((checkpoint) => createCheckpointItem(checkpoint, view)),
     ]);
   };
@@ -70,8 +68,7 @@ export function collectAlbumItems(
     nara.watch(({ activities, checkpoints, keptPostcards }) => {
       const fingerprint = activities ? fingerprintOf(activities) : lastFingerprint;
       const hasCheckpoint = requestedCheckpointId(checkpoints?.ballot ?? null) !== undefined;
-      const hasStamps = keptPostcards !== undefined && post.listOwnStamps().length > 0;
-      if (fingerprint === lastFingerprint && !hasCheckpoint && !hasStamps) return;
+      if (fingerprint === lastFingerprint && !hasCheckpoint && keptPostcards === undefined) return;
       lastFingerprint = fingerprint;
       void collect();
     }),
@@ -136,7 +133,7 @@ const maxStampsPerCard = 100;
 
 /** Creates the items for the stamps on the user's kept postcards. A carrier's direct reply has the same id. */
 function listStampItems(
-  stamps: readonly (PostcardStamp & { readonly journeyId: string })[],
+  listOwnStamps: ApiOf<typeof keptPostcardsService>["listOwnStamps"],
   stored: readonly AlbumItem[],
   view: AlbumNaras & Pick<NaraView, "keptPostcards">,
 ): AlbumItem[] {
@@ -146,9 +143,7 @@ function listStampItems(
       it.from.name === view.me.name ? it.journeyId : [],
     ),
   ];
-  return [...new Set(sent)].flatMap((id) => {
-    const answers = stamps.filter(({ journeyId }) => journeyId === id);
-    if (answers.length === 0) return [];
+  return listOwnStamps([...new Set(sent)]).flatMap(({ journeyId: id, answers }) => {
     const known = new Set(
       stored.flatMap((item) => (item.id.startsWith(`stamp ${id} `) ? item.id : [])),
     );

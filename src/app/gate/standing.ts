@@ -3,7 +3,7 @@
  *
  * | standing | has a place | nickname | free text |
  * |---|---|---|---|
- * | `own`, `friend`, `resident` | yes | shown | shown |
+ * | `own`, `friend`, `resident`, `member` | yes | shown | shown |
  * | `stranger`, under the policy `shown` | yes | shown | shown |
  * | `stranger`, under the policy `folded` | yes | shown | folded: shown after a tap |
  * | `stranger`, under the policy `hidden` | only with a generated name | removed | removed |
@@ -37,7 +37,14 @@ export interface NaraReference {
   readonly key?: string | undefined;
 }
 
-export type Standing = "own" | "blocked" | "deleted" | "friend" | "resident" | "stranger";
+export type Standing =
+  | "own"
+  | "blocked"
+  | "deleted"
+  | "friend"
+  | "resident"
+  | "member"
+  | "stranger";
 
 /** What determines a standing. An absent member is false. */
 export interface Ties {
@@ -49,6 +56,8 @@ export interface Ties {
   readonly removal?: "deleted" | "blocked" | undefined;
   readonly isFriend?: boolean;
   readonly isResident?: boolean;
+  /** Whether it is a member of the user's closed village. */
+  readonly isMember?: boolean;
 }
 
 export function standingOf(ties: Ties): Standing {
@@ -56,7 +65,8 @@ export function standingOf(ties: Ties): Standing {
   if (ties.isBlockedByUser) return "blocked";
   if (ties.removal !== undefined) return ties.removal;
   if (ties.isFriend) return "friend";
-  return ties.isResident ? "resident" : "stranger";
+  if (ties.isResident) return "resident";
+  return ties.isMember ? "member" : "stranger";
 }
 
 /** Returns whether the user may know when such a nara is there, whatever its kind. */

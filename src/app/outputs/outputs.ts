@@ -27,6 +27,7 @@ import type { basicServices } from "../services/service-list.ts";
 import type { SleepingGuest } from "../view/sleeping-guest.ts";
 import type { NaraView, NaraViewDelta } from "../view/view-parts.ts";
 import { admitCheckpoint } from "./beliefs.ts";
+import { admitClosedVillage } from "./closed-village.ts";
 import { admitFriends } from "./friends.ts";
 import { admitNamed, admitNeighbour, dreamRules, hatRules } from "./naras.ts";
 
@@ -67,6 +68,7 @@ export const viewRules: OutputRules<View> = {
   }),
   activities: each(admitActivity),
   friends: admitFriends,
+  closedVillage: admitClosedVillage,
   postcards: (postcards, judge) =>
     admit(postcards, {
       underWay: (cards) =>

@@ -12,6 +12,7 @@ import {
   admitScores,
   admitUptime,
 } from "./beliefs.ts";
+import { villageName } from "./closed-village.ts";
 import {
   admitCard,
   admitEntries,
@@ -84,6 +85,7 @@ export const resultRules: OutputRules<Results> = {
     admit(conversation, { entries: (all) => admitEntries(all, judge) }),
   inspectInvitation: (invitation, judge) => admit(invitation, invitationRules(judge)),
   acceptInvitation: admitCard,
+  inspectVillage: (village) => admit(village, { name: villageName }),
   listDreams: each((dream, judge) => admit(dream, dreamRules(judge))),
   listAlbumItems: each(admitAlbumItem),
   // Evidence belongs to the list of blocks, the only screen that may show a blocked nara.

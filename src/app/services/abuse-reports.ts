@@ -44,10 +44,16 @@ export const abuseReportsService = builtInService({
       reported: AbuseReportParams["reported"],
       selection: AbuseReportSelection,
       comment: string,
+      isForKeepers?: boolean,
     ) => {
       const item = findItem(nara, userData, reported.key, selection);
       if (item === undefined) return err({ code: "report-invalid" });
-      const response = await ports.server.request("report.send", { reported, item, comment });
+      const response = await ports.server.request("report.send", {
+        reported,
+        item,
+        comment,
+        isForKeepers,
+      });
       return response.ok ? ok(undefined) : err({ code: `report-${response.error}` });
     };
     return {
@@ -55,7 +61,7 @@ export const abuseReportsService = builtInService({
         // `sends: true` would disable the command in read-only mode, where the user must still be
         // able to report abuse.
         report: command({
-          takes: [reportedSchema, selectionSchema, commentSchema],
+          takes: [reportedSchema, selectionSchema, commentSchema, v.optional(v.boolean())],
           sends: false,
           run: report,
         }),

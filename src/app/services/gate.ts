@@ -25,6 +25,8 @@ export interface GateApi extends NaraGate {
   /** Also hides when strangers came and went (gate/visit-times.ts). */
   readonly forPages: NaraGate;
   useContacts(contacts: Contacts): void;
+  /** Call it again whenever the members change. */
+  useMembers(isMember: (key: string) => boolean): void;
 }
 
 export const gateService: Service<GateApi> = builtInService({
@@ -92,6 +94,10 @@ export const gateService: Service<GateApi> = builtInService({
       ...gate,
       ...shared,
       forPages: { ...createGate({ ...deps, visits: { isPerson, wasThereAt } }), ...shared },
+      useMembers(isMember) {
+        source = { ...source, isMember };
+        changes.notify();
+      },
       useContacts(contacts) {
         source = { ...source, contacts };
         contacts.onChange(() => changes.notify());

@@ -16,6 +16,7 @@ import type { ProtocolService } from "../../nara/services/service-list.ts";
 import { abuseReportsService } from "./abuse-reports.ts";
 import { appearancesService } from "./appearances.ts";
 import { backupService } from "./backup.ts";
+import { closedVillageService } from "./closed-village.ts";
 import { connectivityService } from "./connectivity.ts";
 import { dreamsService } from "./dreams/dreams.ts";
 import { presentsService } from "./dreams/presents.ts";
@@ -60,6 +61,7 @@ export const userDataServices = [
   patsService,
   teaseCooldownsService,
   backupService,
+  closedVillageService,
   unreadableRecordsService,
 ] as const;
 

@@ -19,6 +19,7 @@ export interface TiesSource {
   readonly ownKey: string;
   /** A website's guest has none. */
   readonly contacts?: Contacts;
+  isMember?(key: string): boolean;
   readonly records: ReadonlyMap<string, CachedNara>;
   removalOf(nara: NaraReference): RemovalReason | undefined;
   /** Only a running nara has pins and residents. */
@@ -43,6 +44,7 @@ export function findTies(source: TiesSource, { name = "", key: statedKey }: Nara
     isOwn: key === source.ownKey,
     isBlockedByUser: contacts?.isBlocked(key) === true,
     removal: source.removalOf({ name, key }) ?? (contacts?.isDeleted(key) ? "deleted" : undefined),
+    isMember: source.isMember?.(key) === true,
     isFriend: contacts?.isFriend(key) === true,
     // Until the server has listed the residents, those of the last visit count.
     isResident:

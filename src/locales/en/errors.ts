@@ -33,6 +33,15 @@ export const errors = {
   "postcard-not-taken": "No one took your postcard. Try again in a minute.",
   unconfirmed:
     "The village hasn't confirmed that yet. Your nara keeps trying while this page is open.",
+  "dead-link": "This link no longer works. Ask the village's keeper for a new one.",
+  "village-full": "That village has no room right now.",
+  "last-keeper":
+    "You're your village's only keeper. First make another member a keeper, or close the village.",
+  "not-keeper": "Only a keeper can do that.",
+  "not-member": "They aren't a member of this village.",
+  "not-open": "Their village isn't open to newcomers.",
+  "founding-limit": "Too many villages were started from here today. Try again tomorrow.",
+  "village-unavailable": "The server hasn't confirmed that. Try again in a moment.",
   "forgotten-postcard": "That postcard is no longer available. Pick another one.",
 
   "invalid-input": "That's invalid or too large. Change it and try again.",

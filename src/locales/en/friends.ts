@@ -108,6 +108,8 @@ export const clout = {
   subjective: "Each nara has its own opinion.",
   /** Says whose opinion the figure is. */
   ownOpinion: "says your nara",
+  /** Replaces `ownOpinion` after a 0. */
+  noneYet: "so far",
   /** Follows the title where there is no room for `ownOpinion`. */
   ownView: "in your nara's eyes",
   /** Replaces `ownOpinion` if the nara has ignored all that would have counted. */

@@ -236,3 +236,13 @@ export const storage = {
   save: "Save a backup",
   notNow: "Not now",
 };
+
+/** What Home says about a closed village. */
+export const villageNews = {
+  keeper: "keeper",
+  pinned: "Pinned",
+  read: "Got it",
+  closed: (name: string) => `${name} has been closed. Your nara now lives in an open village.`,
+  removed: (name: string) =>
+    `You're no longer a member of ${name}. Your nara now lives in an open village.`,
+};

@@ -30,10 +30,12 @@ export const notifications = {
     letter: (friend: ShownName) => `A letter from ${friend}`,
     move: (friend: ShownName) => `${friend} made a move`,
     accepted: (friend: ShownName) => `${friend} accepted your invitation`,
+    pinned: () => "A postcard was pinned in your village",
   },
   bodies: {
     letter: "Tap to open it.",
     move: "Rock, paper, scissors…",
     accepted: "You're friends now.",
+    pinned: "Tap to read it.",
   },
 };

@@ -23,7 +23,7 @@ const neighbours = (count: number): string => `${countInWords(count)} neighbours
 /** The captions, buttons and speech bubbles of scenes. */
 export const scene = {
   introduction:
-    "This is your nara. It's a little creature that meets other people's, and earns a reputation.",
+    "This is your nara. It's a little creature that meets other naras and earns a reputation.",
   resident: "resident",
   givePat: "Give it a pat.",
   plant: "Your nara's plant",

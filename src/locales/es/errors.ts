@@ -23,6 +23,15 @@ export const errors: typeof english.errors = {
   "postcard-not-taken": "Nadie ha recogido tu postal. Inténtalo en un minuto.",
   unconfirmed:
     "La aldea aún no lo ha confirmado. Tu nara lo seguirá intentando mientras esta página esté abierta.",
+  "dead-link": "Este enlace ya no sirve. Pide uno nuevo a quien cuida la aldea.",
+  "village-full": "Ahora mismo no hay sitio en esa aldea.",
+  "last-keeper":
+    "Solo tú cuidas tu aldea. Antes nombra guardián a otro miembro, o cierra la aldea.",
+  "not-keeper": "Solo un guardián puede hacer eso.",
+  "not-member": "No es miembro de esta aldea.",
+  "not-open": "Su aldea no admite recién llegados.",
+  "founding-limit": "Hoy se han fundado demasiadas aldeas desde aquí. Inténtalo mañana.",
+  "village-unavailable": "El servidor no lo ha confirmado. Inténtalo en un momento.",
   "forgotten-postcard": "Esa postal ya no está disponible. Elige otra.",
 
   "invalid-input": "No es válido o es demasiado grande. Cámbialo y vuelve a intentarlo.",

@@ -97,6 +97,7 @@ export const clout: typeof english.clout = {
   meaning: "es reputación.",
   subjective: "Cada nara tiene su opinión.",
   ownOpinion: "según tu nara",
+  noneYet: "por ahora",
   ownView: "según tu nara",
   ownObjection: (trait) => `según tu nara, que no lleva la cuenta ${traits[trait]}`,
   notKnown: "no se sabe",

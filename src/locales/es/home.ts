@@ -223,3 +223,11 @@ export const storage: typeof english.storage = {
   save: "Guardar una copia",
   notNow: "Ahora no",
 };
+
+export const villageNews: typeof english.villageNews = {
+  keeper: "guardián",
+  pinned: "Fijada",
+  read: "Entendido",
+  closed: (name) => `${name} ha cerrado. Tu nara vive ahora en una aldea abierta.`,
+  removed: (name) => `Ya no eres miembro de ${name}. Tu nara vive ahora en una aldea abierta.`,
+};

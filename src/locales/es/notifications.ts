@@ -26,10 +26,12 @@ export const notifications: typeof english.notifications = {
     letter: (friend) => `Una carta de ${friend}`,
     move: (friend) => `${friend} ya jugó`,
     accepted: (friend) => `${friend} aceptó tu invitación`,
+    pinned: () => "Han fijado una postal en tu aldea",
   },
   bodies: {
     letter: "Toca para abrirla.",
     move: "Piedra, papel o tijera…",
     accepted: "Ya está entre tus amigos.",
+    pinned: "Toca para leerla.",
   },
 };

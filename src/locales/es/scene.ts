@@ -20,7 +20,7 @@ const neighbours = (count: number): string => `${countInWords(count)} vecinos`;
 
 export const scene: typeof english.scene = {
   introduction:
-    "Este es tu nara: una criaturita que conoce a las de otras personas y se gana una reputación.",
+    "Este es tu nara: una criaturita que conoce a otros naras y se gana una reputación.",
   resident: "residente",
   givePat: "Acarícialo.",
   plant: "La planta de tu nara",

@@ -432,6 +432,8 @@ export interface RelayStatus {
  * nara's own socket (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 export interface MeshTransport {
+  /** Returns what admits the nara to the plaza of a closed village, and undefined in an open one. */
+  readonly pass?: () => string | undefined;
   readonly send: MeshSend;
   /** Peer discovery. Absent if the transport does not support it. */
   readonly hints?: MeshHints;

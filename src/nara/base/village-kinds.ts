@@ -5,6 +5,7 @@
  * |---|---|
  * | `first` | a server's first village, or a broker without a server |
  * | `numbered` | any further village of a server's users |
+ * | `closed` | a village that a user has founded, and that admits only its members |
  * | `website` | the village of the readers of a website that embeds it |
  *
  * Invariants:
@@ -12,7 +13,7 @@
  * 2. Naras and plazas read a rule below, and never test the kind itself.
  */
 
-export type VillageKind = "first" | "numbered" | "website";
+export type VillageKind = "first" | "numbered" | "closed" | "website";
 
 export interface VillageRules {
   /** Guests have no account on the server, and cannot change their names. */
@@ -30,10 +31,17 @@ export interface VillageRules {
 export const villageKinds: Readonly<Record<VillageKind, VillageRules>> = {
   first: { audience: "visitors", mayHaveGoNaras: true, hasMesh: true, isRemembered: true },
   numbered: { audience: "visitors", mayHaveGoNaras: false, hasMesh: true, isRemembered: true },
+  closed: { audience: "visitors", mayHaveGoNaras: false, hasMesh: true, isRemembered: true },
   website: { audience: "guests", mayHaveGoNaras: false, hasMesh: false, isRemembered: false },
 };
 
-export const kindOfNumber = (number: number) => (number > 1 ? "numbered" : "first");
+/** A closed village has a random number from this range, so that nobody can count or guess them. */
+export const closedNumbers = { min: 1_000_000, max: 2 ** 40 - 1 };
+
+export function kindOfNumber(number: number) {
+  if (number >= closedNumbers.min) return "closed";
+  return number > 1 ? "numbered" : "first";
+}
 
 /** Returns the rules of the village to which a mesh transport belongs. */
 export const villageRulesOf = (transport: {

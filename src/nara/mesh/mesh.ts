@@ -39,6 +39,8 @@ export interface Mesh {
   villageRules(): VillageRules;
   /** A village without a mesh always has residents, although no relay lists them. */
   hasResidents(): boolean;
+  /** Returns whether only members can enter the village. */
+  isVillageClosed(): boolean;
   /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
   address(): string | undefined;
   /** Returns the address for the hey_there and the Status. A private mesh announces none. */
@@ -89,6 +91,7 @@ export function createMesh(deps: MeshDeps): Mesh {
     village: transport.village ?? (() => 1),
     villageRules: () => villageRulesOf(transport),
     hasResidents: () => !villageRulesOf(transport).hasMesh || !!transport.bootstrapPeers?.().length,
+    isVillageClosed: () => transport.pass?.() !== undefined,
     address: transport.address,
     announcedAddress: () =>
       isPrivateAddress(transport.address()) ? undefined : transport.address(),

@@ -127,7 +127,10 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
   const findPublicAddress = ({ name, village }: NaraInVillage): string | undefined =>
     village === firstVillage ? endpoint && publicAddressOf(labelOfName(name), endpoint) : undefined;
   const statusOf = (nara: NaraInVillage): TunnelStatus => {
-    const relay = nara.village === firstVillage ? deps.status() : privateStatus;
+    const relay =
+      nara.village === firstVillage
+        ? deps.status()
+        : { ...privateStatus, isPlazaShared: deps.status().isPlazaShared };
     const announced = relay.mesh === "public" ? publicAddresses.addressOf(nara.name) : undefined;
     return { relay, address: announced ?? privateAddressOf(labelOfName(nara.name)) };
   };

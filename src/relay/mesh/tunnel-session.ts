@@ -78,6 +78,8 @@ export interface TunnelHooks {
 /** Where an admitted nara lives, and what it is offered. */
 export interface TunnelAdmission {
   readonly village: number;
+  /** See `Welcome`. */
+  readonly pass?: string | undefined;
   /** The last wills of that village's plaza. */
   readonly lastWills: LastWills;
   /** The naras that it should trust by configuration. */
@@ -158,7 +160,7 @@ async function serveNara(
   deps: SessionDeps,
   connection: Connection,
   nara: NaraInVillage,
-  { bootstrapPeers, lastWills, api }: TunnelAdmission,
+  { bootstrapPeers, lastWills, api, pass }: TunnelAdmission,
 ): Promise<void> {
   const { log } = deps;
   const { name, village } = nara;
@@ -231,7 +233,7 @@ async function serveNara(
       const send = openTunnel(
         deps,
         connection,
-        { ...status, village, bootstrapPeers, hints, sessionKey: api?.sessionKey },
+        { ...status, village, pass, bootstrapPeers, hints, sessionKey: api?.sessionKey },
         route,
         () => isPublic,
       );

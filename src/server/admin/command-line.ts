@@ -53,6 +53,11 @@ const adminCommands = {
     help: "permanently delete a nara's data; --yes skips the confirmation",
     load: async () => (await import("./erasure-commands.ts")).eraseCommand,
   },
+  "keeper-link": {
+    operands: ["[NAME]"],
+    help: "print a link that makes its first user a keeper of this private server, or of the closed village in which NAME lives",
+    load: async () => (await import("./keeper-link.ts")).keeperLinkCommand,
+  },
   sweep: {
     operands: [],
     help: "remove all mentions of erased naras now; a running server does this within a day",

@@ -69,6 +69,7 @@ export const statusCommand: AdminCommand<ProcessDeps> = {
       servers: description,
       users: `${entriesOf(tables.registrations)} with a mailbox or synced data, of at most ${maxUsers}`,
       active: `${online === undefined ? "" : `${online} now, `}${entriesOf(tables.activeUsers)} in the last 24 hours`,
+      villages: `${entriesOf(tables.closedVillages)} closed, with ${entriesOf(tables.members)} members`,
       reports: `${reports} open${reports === 0 ? "" : deps.completeAdvice(", see `nara-tab reports`")}`,
       blocks: await describeBlocks(deps),
       disk: dataDir === undefined ? describeStreams(rows) : describeFolder(dataDir),

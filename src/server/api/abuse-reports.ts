@@ -1,5 +1,5 @@
 /**
- * Stores abuse reports for the operator (docs/how-to/administration.md). Reporters are untrusted,
+ * Stores abuse reports for the operator or for a village's keepers (docs/how-to/administration.md). Reporters are untrusted,
  * so the server verifies the signature of the reported item, and takes the text from the signed
  * data. It stores the text and the verdict, but not the signed bytes, because a signed letter can
  * contain the secret of an open invitation.
@@ -31,12 +31,15 @@ import { wereErasedTogether } from "../erasure/tombstones.ts";
 import { growthOf } from "../store/capacity.ts";
 import { encodeJson, type Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
+import type { Door } from "../villages/door.ts";
 import { type ApiHandlers, toWriteResponse } from "./handler.ts";
 
 export interface AbuseReportDeps
   extends Pick<NameRegistry, "ownerOf">,
     Pick<ServerContext, "clock" | "log"> {
   readonly store: Store;
+  /** Undefined if there are no closed villages. */
+  readonly door?: Pick<Door, "passOf" | "announce"> | undefined;
   readonly crypto: Pick<Crypto, "verify">;
 }
 
@@ -67,8 +70,9 @@ type VerifiedItem = Pick<AbuseReport, "text" | "proof">;
 
 export function createAbuseReportHandlers(deps: AbuseReportDeps): ApiHandlers<"report.send"> {
   const table = deps.store.table(tables.reports);
+  const forKeepers = deps.store.table(tables.villageReports);
   return {
-    async "report.send"(request, { name, key, quota, mayRequest }) {
+    async "report.send"(request, { name, key, village, quota, mayRequest }) {
       if (!mayRequest(limits.cost.lookUp + 2 * limits.cost.proof)) return err("unavailable");
       const { reported, item, comment } = request;
       const verified = await verifyItem(request, key, deps.crypto);
@@ -90,6 +94,16 @@ export function createAbuseReportHandlers(deps: AbuseReportDeps): ApiHandlers<"r
       const id = sha256Hex(JSON.stringify(report)).slice(0, 16);
       const value = encodeJson({ ...report, atMs: msOf(deps.clock.nowNs()) });
       const growth = growthOf(undefined, value);
+      if (request.isForKeepers) {
+        if (!(await deps.door?.passOf(village, key))) return err("invalid");
+        if ((await forKeepers.list(`${village} `)).length >= limits.village.reports)
+          return err("quota");
+        const stored = await quota.write("reports", growth, () =>
+          forKeepers.create(`${village} ${id}`, value),
+        );
+        deps.door?.announce({ village });
+        return stored === "exists" ? ok({}) : toWriteResponse(stored);
+      }
       const result = await quota.write("reports", growth, () => table.create(id, value));
       if (result === "stored")
         deps.log({
@@ -129,7 +143,7 @@ async function verifyItem(
   return { text: card.value.message, proof: "none" };
 }
 
-async function verifyEvent(
+export async function verifyEvent(
   json: string,
   reported: AbuseReportRequest["reported"],
   crypto: AbuseReportDeps["crypto"],

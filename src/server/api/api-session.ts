@@ -56,7 +56,7 @@ const replayWindow = 256;
  */
 export function openApiSession(
   api: Pick<Api, "handle" | "onMail" | "onRemovals">,
-  nara: NaraInVillage,
+  nara: NaraInVillage & Pick<ApiCaller, "onMoved">,
   { clientIp, contain }: Pick<Connection, "clientIp" | "contain">,
   { quota, handlers }: ApiAllowance,
 ): TunnelApi {
@@ -69,6 +69,7 @@ export function openApiSession(
     name: nara.name,
     key: nara.publicKey,
     village: nara.village,
+    onMoved: nara.onMoved,
     quota,
     mayRequest: clientIp.mayRequest,
     waitUntil(work) {

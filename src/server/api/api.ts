@@ -45,8 +45,8 @@ import { createRecoveryHandlers, createSyncHandlers, deleteSyncedData } from "./
 
 export interface ApiDeps
   extends LookUpDeps,
-    Omit<MailDeps, "notifications" | "renewRegistration">,
-    Pick<AbuseReportDeps, "crypto" | "log">,
+    Omit<MailDeps, "notifications" | "renewRegistration" | "door">,
+    Pick<AbuseReportDeps, "crypto" | "log" | "door">,
     Pick<RegistrarDeps, "rows"> {
   readonly bus: Bus;
   readonly clock: Clock;
@@ -58,6 +58,7 @@ export interface ApiDeps
   readonly removals: Pick<Removals, "find" | "onChange">;
   /** Undefined if push notifications are disabled. */
   readonly pushHandlers?: Partial<ApiHandlers> | undefined;
+  readonly villageHandlers?: Partial<ApiHandlers>;
 }
 
 /** The server API, independent of its transport. */
@@ -106,6 +107,7 @@ export function createApi(deps: ApiDeps): Api {
       return result === "erased" ? ok({}) : toWriteResponse(result);
     },
     ...deps.pushHandlers,
+    ...deps.villageHandlers,
   };
   if (!isSyncEnabled) void retryOnStoreError(deps.clock, () => deleteSyncedData(store));
 
@@ -147,7 +149,10 @@ interface LookUpDeps extends SetAsideDeps, Pick<MailDeps, "ownerOf"> {
    */
   lookUp(
     name: string,
-  ): Promise<(RemotePresence & { readonly village?: number | undefined }) | undefined>;
+  ): Promise<
+    | (RemotePresence & { readonly village?: number | undefined; readonly isHidden?: true })
+    | undefined
+  >;
 }
 
 /** Creates the handlers that look up the keys and presence of naras across all villages. */
@@ -162,7 +167,8 @@ const createDirectoryHandlers = (
   "directory.presence": ({ names }, caller) =>
     lookUpAll(deps, names, caller, async (name) => {
       const found = await deps.lookUp(name);
-      if (!found?.publicKey || (found.village ?? firstVillage) === caller.village) return undefined;
+      if (!found?.publicKey || found.isHidden || (found.village ?? firstVillage) === caller.village)
+        return undefined;
       return {
         publicKey: toCanonicalKey(found.publicKey),
         isOnline: found.isOnline,

@@ -20,6 +20,8 @@ export interface VerifiedNara {
 /** The authenticated sender of a request, with the limits of its client IP. */
 export interface ApiCaller extends VerifiedNara {
   readonly village: number;
+  /** Closes the tunnel, because its nara lives in another village now. */
+  readonly onMoved?: (() => void) | undefined;
   readonly quota: DailyQuota;
   /**
    * Charges an expensive request to the rate limit, and returns whether it is allowed.

@@ -18,7 +18,6 @@ import {
   type ApiParams,
   type ApiResult,
   apiLimits,
-  type Notice,
   type SendResult,
 } from "../../app/base/server-api.ts";
 import { memoize } from "../../nara/base/bounded-map.ts";
@@ -27,6 +26,7 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
+import type { PushPayload } from "../../shared/server-contract.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";
@@ -41,6 +41,7 @@ import {
   type WriteResult,
 } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
+import type { Door } from "../villages/door.ts";
 import {
   type ApiCaller,
   type ApiHandlers,
@@ -60,7 +61,7 @@ export interface UnseenMail {
    * such senders could be Sybil identities, so they all count as one sender.
    */
   readonly from: { readonly name: string; readonly key?: string };
-  readonly notice: Notice;
+  readonly notice: PushPayload["notice"];
   /** The rate limit of the sender's client IP. */
   readonly mayRequest: ApiCaller["mayRequest"];
   /** Returns whether the sender has been blocked or erased by now. */
@@ -77,6 +78,8 @@ export interface MailDeps extends SetAsideDeps {
   readonly notifications: Pick<MailNotifications, "send">;
   readonly renewRegistration: RenewRegistration;
   readonly rejectsFriendRequests?: boolean | undefined;
+  /** The members of a closed village are no strangers to each other. */
+  readonly door?: Pick<Door, "passOf"> | undefined;
   readonly erasures: Pick<NaraSet, "hasKey">;
   readonly blocklist: Pick<Blocklist, "hasNara">;
   /** Called for new mail unless the recipient's page has the focus. It must not reject. */
@@ -280,7 +283,8 @@ export function createMailHandlers(
     },
 
     async "mail.sendFriendRequest"(request, caller) {
-      if (deps.rejectsFriendRequests) return err("unsupported");
+      if (deps.rejectsFriendRequests && !(await deps.door?.passOf(caller.village, request.to)))
+        return err("unsupported");
       if (!caller.mayRequest(limits.cost.lookUp)) return err("unavailable");
       const result = await enqueue(request.to, () => storeFriendRequest(caller, request));
       if (result === "failed") return err("unavailable");

@@ -68,6 +68,8 @@ export const limits = {
     erasures: { entries: 300, bytes: mb },
     /** Abuse reports. */
     reports: { entries: 100, bytes: 512 * kb },
+    closedVillages: { entries: 5, bytes: 64 * kb },
+    members: { entries: 300, bytes: mb },
   },
   /** The row that the store has for each name. */
   names: {
@@ -91,8 +93,14 @@ export const limits = {
   },
   /** Numbered villages, to which the server assigns the naras of its users. */
   village: {
-    /** An invited nara joins its friend's village up to this multiple of `--village-size`. */
-    invitedFactor: 1.2,
+    /** An invited nara joins its friend's full village, unless this many are awake there. */
+    maxAwake: 100,
+    /** How many closed villages one key may found in a day. */
+    foundings: 3,
+    /** How many open reports a closed village holds. */
+    reports: 50,
+    /** The ledger capacity of a resident in a closed village, which may have four times the people. */
+    closedEvents: 10_000,
     /** Villages whose residents run on one server. An occupied village is never evicted. */
     hosted: 100,
     /** Villages that one client IP may have started. */

@@ -4,10 +4,12 @@
  */
 
 import * as v from "valibot";
+import { pinnedSchema } from "../../app/base/village-api.ts";
 import { founderOf } from "../../nara/base/appearance.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { carriedKeyOf, decodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { listRecoveryIds } from "../store/recovery-index.ts";
 import { decodeJson, encodeJson, type Store, type Table } from "../store/store.ts";
 import { type TableId, tables } from "../store/tables.ts";
@@ -44,6 +46,14 @@ const byKeyPrefix: FindKeys = async ({ publicKey }, table) =>
   publicKey === undefined ? [] : table.list(`${publicKey} `);
 const byRecoveryIndex: FindKeys = async ({ publicKey }, _table, store) =>
   publicKey === undefined ? [] : listRecoveryIds(store, publicKey);
+/** A member of a private server is in the first village, whatever its row says. */
+const byVillage: FindKeys = async ({ name, publicKey }, _table, store) => {
+  const row = await store.table(tables.naras).get(name);
+  const { village } = (row && decodeJson(v.object({ village: v.number() }), row)) ?? {};
+  const villages = new Set([firstVillage, village ?? firstVillage]);
+  return publicKey === undefined ? [] : [...villages].map((number) => `${number} ${publicKey}`);
+};
+
 /** Last wills need no index, because only naras that have just disconnected have one. */
 const amongLastWills: FindKeys = async ({ publicKey }, table) =>
   (await table.list("village ")).filter((key) => key.split(" ").at(-1) === publicKey);
@@ -102,6 +112,16 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   pushSubscriptions: { own: { label: "push subscriptions", find: byKey }, matchesKey: containsKey },
   pats: { own: { label: "listed sites and counts of pats", find: byKey }, matchesKey: containsKey },
   chaus: { own: { label: "last will", find: amongLastWills }, matchesKey: containsKey },
+  members: {
+    own: { label: "membership of a closed village", find: byVillage },
+    matchesKey: containsKey,
+  },
+  foundings: {
+    own: { label: "villages founded in the last day", find: byKeyPrefix },
+    matchesKey: containsKey,
+  },
+  closedVillages: { redact: redactPinned },
+  villageReports: "Retained, because a keeper must still be able to handle a report.",
   guests: { redact: redactGuests },
   backup: { redact: redactBackup },
   villageBackups: { redact: redactBackup },
@@ -142,6 +162,13 @@ function redactRow(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
   if (row && naras.hasKey(row.key)) return undefined;
   if (!row?.appearance?.trend || !naras.hasName(founderOf(row.appearance.trend))) return value;
   return encodeJson({ ...row, appearance: { ...row.appearance, trend: "", trendEmoji: "" } });
+}
+
+function redactPinned(value: Uint8Array, naras: NaraSet): Uint8Array {
+  const village = decodeJson(v.looseObject({ pinned: pinnedSchema }), value);
+  return village && naras.hasKey(village.pinned.from.key)
+    ? encodeJson({ ...village, pinned: null })
+    : value;
 }
 
 function redactRecovery(value: Uint8Array, naras: NaraSet): Uint8Array {

@@ -4,7 +4,13 @@ import type { Store } from "../store/store.ts";
 import type { Options } from "./options.ts";
 
 export function capabilitiesOf(
-  { sync, readOnly, persistResidents }: Pick<Options, "sync" | "readOnly" | "persistResidents">,
+  {
+    sync,
+    readOnly,
+    persistResidents,
+    founding,
+    private: isPrivate,
+  }: Pick<Options, "sync" | "readOnly" | "persistResidents" | "founding" | "private">,
   { isDurable }: Pick<Store, "isDurable">,
   residentCount: number,
 ): Capabilities {
@@ -20,7 +26,8 @@ export function capabilitiesOf(
     reports: isDurable,
     erasure: isDurable,
     // An embed shows what the residents have heard about a nara.
-    embeds: residentCount > 0,
+    embeds: residentCount > 0 && !isPrivate,
+    founding: founding && isDurable && !isPrivate,
   };
   return new Set(allCapabilities.filter((name) => isOffered[name]));
 }

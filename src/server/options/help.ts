@@ -10,7 +10,17 @@ export const optionGroups: Readonly<Record<string, readonly OptionName[]>> = {
   "HTTPS and other websites": ["tls-cert", "tls-key", "trust-proxy", "origin", "embed-on"],
   "The plaza": ["plaza", "plaza-user", "plaza-pass", "plaza-insecure", "plaza-tcp"],
   "The mesh": ["tailnet", "mesh-host", "mesh-port", "allow-egress"],
-  Users: ["max-users", "village-size", "sync", "strangers", "blocklist", "contact", "terms-url"],
+  Users: [
+    "private",
+    "founding",
+    "max-users",
+    "village-size",
+    "sync",
+    "strangers",
+    "blocklist",
+    "contact",
+    "terms-url",
+  ],
   Residents: ["residents", "souls", "plugin", "passive-residents", "quiet-hours", "read-only"],
   "The residents' events": [
     "memory-mode",

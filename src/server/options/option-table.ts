@@ -211,6 +211,16 @@ export const optionTable = {
     help: "persist the residents' events, notes and known peers across restarts; off: keep them in memory only",
     schema: onOrOff,
   },
+  private: {
+    help: "make the whole server one closed village, which only its members can use; the first start prints the keeper's link, and existing users stay members",
+    schema: onOrOff,
+  },
+  founding: {
+    value: "on|off",
+    defaultValue: "on",
+    help: "let users found closed villages; off: existing ones stay",
+    schema: onOrOff,
+  },
   strangers: {
     value: strangerPolicies.join("|"),
     defaultValue: defaultStrangerPolicy,

@@ -105,6 +105,7 @@ function combineValues(given: GivenOptions, values: Values, machine: HostMachine
   const conflict =
     findConflict(optionTable, given) ??
     findServerConflict(given, values) ??
+    findOtherDoor(given, values) ??
     findOverlookedData(given, values);
   if (conflict !== undefined) return err(conflict);
   const relay = deriveRelayOptions(values, machine);
@@ -118,6 +119,27 @@ function findServerConflict(given: GivenOptions, values: Values): string | undef
   }
   return given.has("plaza") && given.has("plaza-tcp") && values.plazaTcp !== undefined
     ? `${labelOf("plaza-tcp")} applies only to the built-in broker. It cannot be used with --plaza`
+    : undefined;
+}
+
+/** Refuses the options through which an outsider could reach a private server's village. */
+function findOtherDoor(given: GivenOptions, values: Values): string | undefined {
+  const doors: readonly (readonly [OptionName, unknown, string])[] = [
+    ["plaza", values.plaza.length > 0, "anybody on that broker could listen"],
+    ["plaza-tcp", values.plazaTcp !== undefined, "MQTT clients prove no membership"],
+    ["tailnet", true, "outside naras could call its members"],
+    ["mesh-host", true, "outside naras could call its members"],
+    ["api", values.api !== undefined, "the web API shows the village to anybody"],
+    ["embed-on", values.embedOn.length > 0, "embeds show members to anybody"],
+    [
+      "data-dir",
+      values.dataDir === undefined && values.nats.length === 0,
+      "a restart would forget the members",
+    ],
+  ];
+  const [name, , reason] = doors.find(([option, opens]) => given.has(option) && opens) ?? [];
+  return values.private && name
+    ? `${given.get(name)?.label} cannot be used with --private, because ${reason}`
     : undefined;
 }
 
@@ -139,7 +161,7 @@ function optionsFrom(given: GivenOptions, values: Values & RelayOptions): Option
   const dataDir = isInCluster ? undefined : values.dataDir;
   return {
     ...values,
-    plazaTcp: values.plaza.length === 0 ? values.plazaTcp : undefined,
+    plazaTcp: values.plaza.length === 0 && !values.private ? values.plazaTcp : undefined,
     isPlazaTcpRequired: given.has("plaza-tcp"),
     plazaTcpHost: given.has("plaza-tcp") || isLoopbackHost(values.host) ? values.host : "127.0.0.1",
     // Villages require the built-in broker, because this server cannot partition an external

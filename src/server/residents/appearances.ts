@@ -21,6 +21,8 @@ import type {
   FindAppearances,
   KnownAppearance,
 } from "../../nara/base/ports.ts";
+import { err } from "../../nara/base/result.ts";
+import { kindOfNumber } from "../../nara/base/village-kinds.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { kindByFlair } from "../../nara/identity/nara-kind.ts";
@@ -61,19 +63,28 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
   const lookUp = async (name: string) => {
     if (!isValidPeerName(name) || blocklist.hasNara(name)) return undefined;
     const village = await villageOf(deps, name);
-    const response = await bus.request(subjectOf(village), utf8(name), lookUpTimeoutMs);
+    // From outside, a member of a closed village has only a name and a face (promise 14).
+    const isHidden = kindOfNumber(village) === "closed";
+    const response = isHidden
+      ? err("hidden")
+      : await bus.request(subjectOf(village), utf8(name), lookUpTimeoutMs);
     // The response needs no validation, because only trusted servers of the cluster are on the bus.
     const live: KnownNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
     const known = await completeFromRow(rows, name, live ?? undefined);
     if (known === undefined || blocklist.hasNara(known.key)) return undefined;
     // The residents forget an erased nara only a little later.
     if (deps.erasures?.has(name, known.key)) return undefined;
-    const { key, appearance, nickname, presence = offline } = known;
-    const home = village === firstVillage ? {} : { village };
+    const { key, nickname, presence = offline } = known;
+    // A trend is named after a neighbour, and a flair has badges for ranks among them.
+    const appearance = isHidden
+      ? { ...known.appearance, trend: "", trendEmoji: "", flair: "" }
+      : known.appearance;
+    const home = village === firstVillage || isHidden ? {} : { village };
     return {
       key,
-      appearance,
+      appearance: known.appearance,
       nickname,
+      isHidden,
       nara: { name, publicKey: key, ...appearance, ...presence, ...home },
     };
   };
@@ -86,7 +97,10 @@ export function createAppearanceLookUps(deps: AppearanceLookUpsDeps) {
      *
      * @param name unvalidated input
      */
-    lookUp: async (name: string): Promise<EmbeddedNara | undefined> => (await lookUp(name))?.nara,
+    async lookUp(name: string): Promise<(EmbeddedNara & { readonly isHidden?: true }) | undefined> {
+      const found = await lookUp(name);
+      return found?.isHidden ? { ...found.nara, isHidden: true } : found?.nara;
+    },
     /**
      * Looks up a nara like `lookUp`, for other websites. Stores its appearance with a longer term,
      * because a website may embed the nara for years.

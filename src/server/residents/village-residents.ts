@@ -17,6 +17,7 @@ import {
   type Ports,
 } from "../../nara/base/ports.ts";
 import { retry } from "../../nara/base/retry.ts";
+import { kindOfNumber } from "../../nara/base/village-kinds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";
@@ -227,7 +228,13 @@ function runVillage(
   const capped = (memory: MemoryProfile): MemoryProfile =>
     village === firstVillage
       ? memory
-      : { ...memory, maxEvents: Math.min(memory.maxEvents, limits.village.events) };
+      : {
+          ...memory,
+          maxEvents: Math.min(
+            memory.maxEvents,
+            limits.village[kindOfNumber(village) === "closed" ? "closedEvents" : "events"],
+          ),
+        };
   const isInCluster = options.nats.length > 0;
   const usesBuiltInBroker = options.plaza.length === 0;
   /**

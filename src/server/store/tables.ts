@@ -59,6 +59,14 @@ export const tables = {
     ttlMs: limits.website.guestTtlMs,
     maxEntries: limits.website.remembered,
   },
+  /** The name, link and pinned postcard of each closed village. The TTL runs from a member's last visit. */
+  closedVillages: { name: "closed-villages", ttlMs: userDataMs, maxEntries: perUser(0.25) },
+  /** The members of closed villages. The TTL runs from the member's last visit. */
+  members: { name: "members", ttlMs: userDataMs, maxEntries: perUser(2) },
+  /** An entry for each village that a key has founded in the last day. */
+  foundings: { name: "foundings", ttlMs: dayMs, maxEntries: perUser(0.25) },
+  /** Abuse reports that members have sent to their keepers, and that none has dismissed. */
+  villageReports: { name: "village-reports", ttlMs: 30 * dayMs, maxEntries: 5000 },
   /** The souls of the residents of each village. */
   souls: { name: "souls", ttlMs: 3650 * dayMs, maxEntries: perUser(0.5) },
   /** Leases that decide which server runs the residents of a village. Another server takes over when one expires. */

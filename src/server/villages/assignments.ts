@@ -2,15 +2,19 @@
 
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { ClientIp } from "../../relay/admission/client-ips.ts";
+import type { NaraKey } from "../../relay/plaza/last-wills.ts";
 import {
   firstVillage,
+  privateReason,
   storeFailureReason,
   type VillagePreference,
 } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
+import { ignoreStoreError } from "../store/failures.ts";
 import { house } from "../store/name-row.ts";
 import type { NameRows } from "../store/name-rows.ts";
 import type { WriteResult } from "../store/store.ts";
+import type { Door } from "./door.ts";
 import { villageNumbered } from "./village-id.ts";
 import type { Seat, Villages } from "./villages.ts";
 
@@ -27,14 +31,17 @@ export interface VillageAssignments {
    */
   assignedVillageOf(name: string): Promise<number | undefined>;
   storeAssignment(name: string, village: number): Promise<WriteResult>;
+  /** Returns the open village for a nara that moves: that of the nara `near`, or else the first with room. */
+  findOpenVillage(near: string | undefined): Promise<number | "not-open" | "village-full">;
   /**
-   * Takes a seat for a nara in its assigned village, and assigns a village first if necessary.
+   * Takes a seat for a nara in its assigned village. Assigns a village first if the nara has none, or
+   * may no longer enter it.
    *
    * @param preference undefined for a nara that does not support villages, and so must join the
    *   first village
    */
   seat(
-    name: string,
+    nara: NaraKey,
     preference: VillagePreference | undefined,
     clientIp: ClientIp,
   ): Promise<Result<Seat & { readonly village: number }>>;
@@ -42,6 +49,7 @@ export interface VillageAssignments {
 
 export interface VillageAssignmentsDeps {
   readonly rows: NameRows;
+  readonly door: Pick<Door, "isPrivate" | "isClosed" | "mayEnter">;
   readonly villages: Pick<Villages, "seat" | "sizeOf">;
   /** The target number of naras per village. If undefined, all naras join the first village. */
   readonly villageSize: number | undefined;
@@ -49,36 +57,46 @@ export interface VillageAssignmentsDeps {
 
 export function createVillageAssignments({
   rows,
+  door,
   villages,
   villageSize,
 }: VillageAssignmentsDeps): VillageAssignments {
-  const assignedVillageOf = async (name: string): Promise<number | undefined> =>
-    villageSize === undefined ? undefined : (await rows.read(name)).village;
+  const assignedVillageOf = async (name: string): Promise<number | undefined> => {
+    if (door.isPrivate) return undefined;
+    const { village } = await rows.read(name);
+    return villageSize !== undefined || door.isClosed(village ?? firstVillage)
+      ? village
+      : undefined;
+  };
+
   const storeAssignment = async (name: string, village: number): Promise<WriteResult> => {
     const row = await rows.update(name, (current, nowMs) => house(current, village, nowMs));
     return typeof row === "string" ? row : "stored";
+  };
+
+  const hasRoomForFriend = (village: number): boolean =>
+    villages.sizeOf(villageNumbered(village)) <
+    Math.max(limits.village.maxAwake, villageSize ?? Infinity);
+
+  const firstWithRoom = (): number => {
+    let village = firstVillage;
+    while (villages.sizeOf(villageNumbered(village)) >= (villageSize ?? Infinity)) village += 1;
+    return village;
   };
 
   /**
    * Chooses the village of a nara without an assignment. `claimed` is the village that the nara
    * says it is in. It is 0 if the nara has not joined a village yet.
    */
-  const chooseVillage = (
-    size: number,
-    claimed: number,
-    friendVillage: number | undefined,
-  ): number => {
+  const chooseVillage = (claimed: number, friendVillage: number | undefined): number => {
     // The nara is reconnecting, but its assignment is missing from the store. Accept the village
     // that it claims, within a bound, because the claim cannot be verified.
-    if (claimed > 0 && claimed <= limits.village.hosted) return claimed;
-    if (
-      friendVillage &&
-      villages.sizeOf(villageNumbered(friendVillage)) < size * limits.village.invitedFactor
-    )
-      return friendVillage;
-    let village = firstVillage;
-    while (villages.sizeOf(villageNumbered(village)) >= size) village += 1;
-    return village;
+    if (villageSize !== undefined && claimed > 0 && claimed <= limits.village.hosted)
+      return claimed;
+    // A closed village has come through the door, for a member with a new name.
+    const follows =
+      friendVillage && (door.isClosed(friendVillage) || hasRoomForFriend(friendVillage));
+    return follows ? friendVillage : firstWithRoom();
   };
 
   const seatIn = (village: number, clientIp: ClientIp, label?: string) => {
@@ -89,26 +107,38 @@ export function createVillageAssignments({
   return {
     assignedVillageOf,
     storeAssignment,
-    async seat(
-      name: string,
-      preference: VillagePreference | undefined,
-      clientIp: ClientIp,
-    ): Promise<Result<Seat & { readonly village: number }>> {
-      if (preference === undefined || villageSize === undefined)
-        return seatIn(firstVillage, clientIp, unassignedLabel);
-      const assigned = await assignedVillageOf(name);
+
+    async findOpenVillage(near) {
+      if (door.isPrivate) return "not-open";
+      if (near === undefined) return firstWithRoom();
+      const village = (await assignedVillageOf(near)) ?? firstVillage;
+      if (door.isClosed(village)) return "not-open";
+      return hasRoomForFriend(village) ? village : "village-full";
+    },
+
+    async seat({ name, publicKey }, preference, clientIp) {
+      if (preference === undefined || door.isPrivate)
+        return (await door.mayEnter(firstVillage, publicKey))
+          ? seatIn(firstVillage, clientIp, unassignedLabel)
+          : err(privateReason);
+      const findEnterable = async (owner: string): Promise<number | undefined> => {
+        const village = owner === "" ? undefined : await assignedVillageOf(owner);
+        return village && (await door.mayEnter(village, publicKey)) ? village : undefined;
+      };
+      const assigned = await findEnterable(name);
       const friendVillage =
-        assigned === undefined && preference.near !== ""
-          ? await assignedVillageOf(preference.near)
-          : undefined;
+        assigned === undefined ? await findEnterable(preference.near) : undefined;
       // There is no `await` between choosing a village and taking the seat, so concurrent naras
       // cannot all choose the same last slot.
-      const seat = seatIn(
-        assigned ?? chooseVillage(villageSize, preference.village, friendVillage),
-        clientIp,
-      );
-      if (!seat.ok) return seat;
-      const stored = storeAssignment(name, seat.value.village);
+      const village = assigned ?? chooseVillage(preference.village, friendVillage);
+      const seat = seatIn(village, clientIp);
+      // Without villages, a row is written only to get a former member out of its closed one.
+      const isStored =
+        villageSize !== undefined ||
+        door.isClosed(village) ||
+        (await assignedVillageOf(name).catch(ignoreStoreError));
+      if (!seat.ok || !isStored) return seat;
+      const stored = storeAssignment(name, village);
       // Wait for the write only if the assignment is new. Otherwise it merely renews the term, which
       // must not slow down a mass reconnect.
       if (assigned !== undefined || (await stored) !== "failed") return seat;

@@ -3,7 +3,7 @@
 import { kindOfNumber } from "../../nara/base/village-kinds.ts";
 
 export type VillageId =
-  | { readonly kind: "first" | "numbered"; readonly number: number }
+  | { readonly kind: "first" | "numbered" | "closed"; readonly number: number }
   | { readonly kind: "website"; readonly site: string };
 
 export const villageNumbered = (number: number): VillageId => ({

@@ -55,6 +55,8 @@ export interface VillagesDeps extends VillagePlazaDeps {
   readonly occupancy: Occupancy;
   /** The allowlist of websites that may have a village. An empty list allows all. */
   readonly websites: readonly string[];
+  /** A private server has no website villages. */
+  readonly isPrivate?: boolean;
   uplinkOf(village: VillageId): Uplink | undefined;
 }
 
@@ -141,9 +143,8 @@ export function createVillages(deps: VillagesDeps): Villages {
   const { clock, log, warn, occupancy, websites } = deps;
   const isAllowed = (id: VillageId): boolean =>
     id.kind !== "website" ||
-    id.site === previewVillage ||
-    websites.length === 0 ||
-    websites.includes(id.site);
+    (!deps.isPrivate &&
+      (id.site === previewVillage || websites.length === 0 || websites.includes(id.site)));
   /** By label. */
   const villages = new Map<string, Village>();
   /**

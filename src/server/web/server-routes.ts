@@ -16,6 +16,7 @@ import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { RecentGuests } from "../residents/recent-guests.ts";
 import type { Store } from "../store/store.ts";
+import type { Door } from "../villages/door.ts";
 import { ofWebsite, type VillageId, villageNumbered } from "../villages/village-id.ts";
 import type { Villages } from "../villages/villages.ts";
 import { createCards } from "./cards.ts";
@@ -33,6 +34,7 @@ interface ServerRoutesDeps extends ServerContext {
   readonly rules: RequestRules;
   readonly store: Store;
   readonly pats: PatCounter;
+  readonly door: Pick<Door, "guardPlaza" | "isPrivate">;
   readonly villages: Pick<Villages, "admit" | "isAllowed">;
   readonly recentGuests: Pick<RecentGuests, "list">;
   readonly removals: Pick<Removals, "find">;
@@ -65,6 +67,7 @@ export function createServerRoutes(
   });
   // Naras in a website village have no tunnel, and so no server API.
   routes.get("/village/:name/removals", ({ req, env, json, body }) => {
+    if (deps.door.isPrivate) return body(null, 404);
     const fingerprints = req.query("of")?.split(".");
     if (!v.is(fingerprintsSchema, fingerprints)) return body(null, 400);
     if (!env.clientIp.mayRequest(limits.cost.lookUp)) return body(null, 429);
@@ -82,7 +85,16 @@ export function createServerRoutes(
       const village = villageAt(request);
       if (village === undefined) return undefined;
       const { audience } = villageKinds[village.kind];
-      return { audience, admit: (connection) => villages.admit(village, connection) };
+      const pass = new URLSearchParams(request.url?.split("?")[1]).get("pass");
+      return {
+        audience,
+        admit(connection) {
+          const admit = () => villages.admit(village, connection);
+          if (village.kind === "website") admit();
+          else
+            connection.contain(() => deps.door.guardPlaza(village.number, pass, connection, admit));
+        },
+      };
     },
   };
 }
@@ -105,6 +117,6 @@ function villageAt(request: IncomingMessage): VillageId | undefined {
   if (isPlaza === undefined) return undefined;
   if (website !== undefined) return ofWebsite(copyText(withoutWww(website)));
   const [, number = firstVillage] =
-    /[?&]village=([1-9]\d{0,5})(?:&|$)/.exec(request.url ?? "") ?? [];
+    /[?&]village=([1-9]\d{0,12})(?:&|$)/.exec(request.url ?? "") ?? [];
   return villageNumbered(Number(number));
 }

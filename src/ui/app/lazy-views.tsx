@@ -2,6 +2,7 @@
  * All views that the first screen does not need. They are bundled into one chunk, which views.tsx
  * loads lazily.
  */
+
 import type { Component } from "solid-js";
 import type { ViewName } from "../../shared/addresses.ts";
 import { AmongGuests, MeetGuests } from "../embed/village/among-guests.tsx";
@@ -21,6 +22,8 @@ import { Conversation } from "../features/post/letters/conversation.tsx";
 import { Post, Postcard } from "../features/post/post.tsx";
 import { Settings } from "../features/settings/settings.tsx";
 import { SignInSheet } from "../features/settings/sign-in.tsx";
+import { Join } from "../features/village/join.tsx";
+import { VillageSheet } from "../features/village/village-sheet.tsx";
 import { WithoutNara } from "./without-nara.tsx";
 
 export { AmongGuests, WithoutNara };
@@ -41,6 +44,8 @@ export const views: Readonly<
   embed: aboutNara(EmbedSheet),
   invite: Invite,
   accept: Accept,
+  village: VillageSheet,
+  join: Join,
   clout: Clout,
   postcard: (props) => <Postcard id={props.subject} />,
   letters: aboutNara(Conversation, { hasHistory: true }),
@@ -54,3 +59,5 @@ export const views: Readonly<
   settings: Settings,
   about: About,
 };
+
+export { AskForInvitation } from "../features/village/join.tsx";

@@ -5,10 +5,11 @@
  * Downloads share the bandwidth, so they start in the order in which they are needed: the worker's
  * runtime, then Home once the nara can be shown, and the MQTT client while the nara starts.
  */
+
 import { children, createRoot, createSignal } from "solid-js";
 import { withCanonicalPath, withDecodedHash } from "../../shared/addresses.ts";
 import { tryDownload, watchDownload } from "../../shared/retry-download.ts";
-import { findInvitationCode } from "../../shared/secret-reader.ts";
+import { findInvitationCode, findVillageCode } from "../../shared/secret-reader.ts";
 import { mainWorkerName } from "../../worker/base/worker-names.ts";
 import workerUrl from "../../worker/host/nara-worker.ts?worker&url";
 import { connectToHost } from "../../worker/page/connect.ts";
@@ -58,7 +59,7 @@ async function start(root: HTMLElement): Promise<void> {
   const host = connectToHost(
     { url: workerUrl, name: mainWorkerName },
     hasNaraElsewhere,
-    findInvitationCode(location.hash),
+    findVillageCode(location.hash) ?? findInvitationCode(location.hash),
   );
   const [nara, setNara] = createSignal<EarlyNara | undefined>(lastAppearance);
   const [appError, setAppError] = createSignal<string>();

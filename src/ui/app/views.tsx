@@ -137,6 +137,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
     const title = name === "report" && client.lacks("reports") ? titles.block : titles.views[name];
     document.title = `${name === "home" ? shown : blocked() ? titles.blockedNara : title(shown)} · nara`;
   });
+  const needsInvitation = createMemo(() => client.view.closedVillage.needsInvitation);
   let content!: HTMLElement;
   return (
     <>
@@ -145,8 +146,16 @@ const PageWithSheet = (props: RouteSectionProps) => {
           {texts.skipToContent}
         </button>
         <header class="bar">
-          <p class="brand">nara</p>
-          <Show when={page() === "home"}>
+          <Show when={client.view.closedVillage.current} fallback={<p class="brand">nara</p>}>
+            {(village) => (
+              <Link view="village" class="brand">
+                <bdi translate="no">{village().name || titles.views.village()}</bdi>
+              </Link>
+            )}
+          </Show>
+          <Show
+            when={page() === "home" && !client.view.closedVillage.current && !needsInvitation()}
+          >
             <Link view="invite" class="button quiet invite">
               {titles.views.invite()}
             </Link>
@@ -169,7 +178,12 @@ const PageWithSheet = (props: RouteSectionProps) => {
       <main tabindex="-1" ref={content}>
         {/* Keyed by the nara's id too, so that the page is rebuilt when the nara is replaced. */}
         <Show when={`${client.view.me.id} ${page()}`} keyed>
-          <View name={untrack(page)} subject="" />
+          <Show
+            when={needsInvitation() && page() !== "me"}
+            fallback={<View name={untrack(page)} subject="" />}
+          >
+            <WithLazyViews>{({ AskForInvitation }) => <AskForInvitation />}</WithLazyViews>
+          </Show>
         </Show>
       </main>
       {props.children}

@@ -19,7 +19,15 @@ import { createSignal, untrack } from "solid-js";
 import type { PageStorage } from "./page-storage.ts";
 
 export interface DraftField {
-  readonly kind: "letter" | "postcard" | "note" | "report" | "nickname" | "name" | "site";
+  readonly kind:
+    | "letter"
+    | "postcard"
+    | "note"
+    | "report"
+    | "nickname"
+    | "name"
+    | "site"
+    | "village";
   /** What distinguishes the fields of a kind, such as the key of a letter's recipient. */
   readonly subject?: string;
   /** Drafts from before this time belong to something that has ended, such as a friendship. */

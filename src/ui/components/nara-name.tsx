@@ -18,7 +18,8 @@ import { usePage } from "../context/page-context.ts";
  * user's own nara) exist for tests.
  */
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
-  const { shownName, bareName, kindOf } = useDisplay().names;
+  const { names, isKeeper } = useDisplay();
+  const { shownName, bareName, kindOf } = names;
   const label = (): string => (props.withRealName ? bareName(props.name) : shownName(props.name));
   return (
     <>
@@ -31,6 +32,7 @@ export const NaraName = (props: { readonly name: string; readonly withRealName?:
       >
         {label()}
       </bdi>
+      {isKeeper?.(props.name) && <KeeperMark />}
       <Show when={props.withRealName && label() !== props.name}>
         {" "}
         <bdi translate="no" class="real-name">
@@ -94,3 +96,16 @@ export const EventSentence = (props: { readonly facts: EventFacts }) => {
   const { catalogue, names } = useDisplay();
   return <Prose boldNames text={describeEvent(catalogue.events, props.facts, names.shownName)} />;
 };
+
+/** Marks a keeper. It is a drawing outside the name, so no nickname can imitate it. */
+export const KeeperMark = () => (
+  <svg
+    class="keeper-mark"
+    viewBox="0 0 20 20"
+    role="img"
+    aria-label={useDisplay().catalogue.villageNews.keeper}
+  >
+    <rect width="20" height="20" rx="5" />
+    <path d="M4 10a2.500 2.500 0 1 0 5 0 2.500 2.500 0 1 0-5 0M9 10h7v3M13 10v2" />
+  </svg>
+);

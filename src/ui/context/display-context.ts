@@ -14,6 +14,8 @@ export interface DisplayContext {
   readonly catalogue: Catalogue;
   readonly names: NaraNames;
   readonly creatures: Creatures;
+  /** Returns whether a nara keeps the user's village. Reactive. */
+  readonly isKeeper?: (name: string) => boolean;
   /**
    * Returns the look of a nara, or undefined if the nara is unknown. A neighbour's includes its online
    * state. Reactive.

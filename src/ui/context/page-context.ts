@@ -194,8 +194,18 @@ export const createPageContext = (
     names,
     () => knownResidents().length > 0,
   );
+  const keepers = createMemo(() =>
+    // A website's guest has no such part.
+    ((isRunning() && client.view.closedVillage?.current?.members) || []).filter(
+      (it) => it.isKeeper,
+    ),
+  );
   return {
     client,
+    isKeeper: (name) =>
+      keepers().some(
+        (it) => it.name === name && (appearances().get(name)?.publicKey ?? it.key) === it.key,
+      ),
     keys: createMemo(() =>
       isRunning()
         ? indexKeys(client.view.friends?.all ?? [], client.view.neighbours)

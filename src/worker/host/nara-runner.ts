@@ -243,11 +243,16 @@ async function launch(
   // The server assigns villages by name, and puts a new name into its inviter's village. Pass the
   // old name as the inviter, so that a renamed nara stays in its village.
   const invitedBy = context.replacedName ?? inviterIn(context.invitation);
-  const settings = { ...changes.startSettingsOf(context, state), invitedBy };
+  const settings = {
+    ...changes.startSettingsOf(context, state),
+    invitedBy,
+    invitation: context.invitation,
+  };
   const nara = naraFactory.create(state.identity, settings, {
     earlierLife: life,
     onReplaced: () => void request(changes.yieldToOtherDevice),
     onErased: () => void request(leaving.handleErasure),
+    onMoved: () => void request(changes.restart),
     onSignedOut: () => void request(leaving.handleSignOut),
     replaceName: (ownedName) => request(changes.takeNextName, ownedName),
   });

@@ -40,6 +40,7 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { ResultsOf } from "../../nara/runtime/service-api.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
+import { parseVillageCode } from "../../tunnel/village-code.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 import { keepUnreadableValues } from "../storage/unreadable-values.ts";
@@ -77,7 +78,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
     });
   return {
     publicKeyOf,
-    create(identity, settings, { onErased, replaceName, ...continuation }) {
+    create(identity, settings, { onErased, onMoved, replaceName, ...continuation }) {
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { relayUrl, invitedBy } = settings;
       const plazaUrl = settings.plazaUrl || configuredPlaza;
@@ -88,6 +89,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         relayUrl,
         villageKind: settings.village === undefined ? undefined : "website",
         invitedBy,
+        door: { link: parseVillageCode(settings.invitation ?? "")?.code },
         ...shared,
       });
       const { plaza, ...reachability } = preparePlaza(connection.plaza, deps);
@@ -129,6 +131,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         // A busy server is reachable, so the plaza can stop backing off and wait for the tunnel.
         if (connection.mesh.lastCloseReason() === "busy") nara.runtime.reconnectPlazaNow();
         if (connection.mesh.isErased()) onErased?.();
+        if (connection.mesh.hasMoved()) onMoved?.();
         if (connection.mesh.needsUpdate()) requestUpdateCheck();
       });
       let webApiDownload: AbortController | undefined;

@@ -79,6 +79,8 @@ export interface NaraFactory {
     continuation: Pick<AppNaraDeps, "earlierLife" | "onReplaced" | "onSignedOut"> & {
       /** Called when the server reports that this nara has been erased. */
       onErased?(): void;
+      /** Called when this nara lives in another village, where it must start with an empty memory. */
+      onMoved?(): void;
       /** Called when the name is taken, and may be replaced without asking the user. */
       replaceName(ownedName?: string): Promise<unknown>;
     },
@@ -103,6 +105,8 @@ export interface StartSettings extends Omit<Settings, "memory" | "plazaUrl">, Na
   readonly village: string | undefined;
   /** The name of the inviting nara, whose village a new nara asks to join. */
   readonly invitedBy?: string | undefined;
+  /** What follows the `#` in the first page's URL. It may be the code of a closed village. */
+  readonly invitation?: string | undefined;
 }
 
 /**

@@ -31,7 +31,7 @@ import { mainWorkerName } from "../base/worker-names.ts";
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
 
 const payloadSchema = v.object({
-  notice: v.picklist(["letter", "move", "accepted"]),
+  notice: v.picklist(["letter", "move", "accepted", "pinned"]),
   from: v.object({ key: v.optional(v.string()), name: v.string() }),
   toKey: v.string(),
   language: v.fallback(v.string(), ""),
@@ -65,7 +65,7 @@ export function showNotifications(
       data: payload,
     });
     // WebKit may count a push whose handler fails as one that has shown nothing.
-    if (notice !== "accepted") await updateBadge(friends).catch(() => {});
+    if (notice === "letter" || notice === "move") await updateBadge(friends).catch(() => {});
   };
 
   /**
@@ -79,7 +79,7 @@ export function showNotifications(
       .filter(
         (shown) =>
           shown !== null &&
-          shown.notice !== "accepted" &&
+          (shown.notice === "letter" || shown.notice === "move") &&
           !friends.find(({ key }) => key === shown.from.key)?.waiting[shown.notice],
       );
     await worker.navigator.setAppBadge?.(
@@ -162,7 +162,7 @@ function nameOf({ key, name }: Sender, friends: readonly NaraCard[]): ShownName 
   return friend ? displayName(friend, indexNames(friends)) : displayName({ name }, "everybody");
 }
 
-const pathOf = ({ notice, from }: PushPayload): string =>
-  notice === "letter"
-    ? addressOf("letters", from.key ?? from.name)
-    : addressOf("nara", from.key ?? from.name);
+function pathOf({ notice, from }: PushPayload): string {
+  if (notice === "pinned") return addressOf("home");
+  return addressOf(notice === "letter" ? "letters" : "nara", from.key ?? from.name);
+}

@@ -41,7 +41,7 @@ test("clout survives closing the page, and the clout sheet ranks only people", a
     await storeSoul(page, server.url, soul);
     const name = await visitAfterBirth(page, server.url);
     const card = page.getByRole("link", { name: /^Clout/ });
-    await expect(card).toContainText("0 says your nara");
+    await expect(card).toContainText("0 so far");
     await meshIsJoined(server.url, plaza.messages, name);
     await card.click();
     const ladder = page.getByRole("dialog", { name: "Clout" });

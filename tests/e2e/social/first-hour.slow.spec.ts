@@ -62,7 +62,7 @@ for (const { name, matches, notes, blindSpot, ownOpinion = /^thanks to postcards
     const card = page.locator(".clout-card");
 
     await test.step("Home offers an action, which raises the clout in somebody's eyes", async () => {
-      await expect(card).toContainText(/Clout is reputation.* 0 says your nara/);
+      await expect(card).toContainText(/Clout is reputation.* 0 so far/);
       await expect(card).toBeInViewport({ ratio: 0.99 });
       await expect(card).not.toContainText("nothing stands out");
       await card.getByRole("link", { name: "Send a postcard" }).click();

@@ -20,7 +20,7 @@ test("a newcomer is led to a first postcard, which somebody reads and stamps lat
   await expect(page.getByText("Your village keeps it for a week")).toBeVisible();
   await page.getByLabel("Message").fill("We meet on Thursday");
   await page.getByRole("button", { name: "Send", exact: true }).click();
-  await expect(page.getByText("Kept for a week.")).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText("Kept until")).toBeVisible({ timeout: 30_000 });
   await page.getByRole("link", { name: "Home", exact: true }).click();
   await expect(page.locator(".fact-value[data-clout]")).toHaveText(/[1-9]/, { timeout: 30_000 });
   await expect(page.getByRole("link", { name: "Invite somebody" })).toBeInViewport();

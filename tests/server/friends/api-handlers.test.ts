@@ -168,6 +168,7 @@ test("a user's data expires a year after the last session, and an unused name af
   const { join, store, clock, names, table } = start();
   const { assignedVillageOf, storeAssignment } = createVillageAssignments({
     rows: names.rows,
+    door: { isPrivate: false, isClosed: () => false, mayEnter: async () => true },
     villageSize: 1,
     villages: { seat: vi.fn(), sizeOf: vi.fn() },
   });

@@ -16,20 +16,26 @@ import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { executeCommand } from "../../../src/server/admin/cli.ts";
 import { type AdminCommandName, parseCommandLine } from "../../../src/server/admin/command-line.ts";
 import { openPushNotifier } from "../../../src/server/api/push.ts";
+import { createVillageHandlers } from "../../../src/server/api/villages.ts";
 import { limits } from "../../../src/server/base/limits.ts";
 import { createMetrics } from "../../../src/server/base/metrics.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
 import { parseProgramOptions } from "../../../src/server/options/options.ts";
 import { createAppearanceLookUps } from "../../../src/server/residents/appearances.ts";
 import { createDailyQuota } from "../../../src/server/store/capacity.ts";
+import { openClosedVillages } from "../../../src/server/store/closed-villages.ts";
 import { ensureFormat } from "../../../src/server/store/format.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import { openNameRows } from "../../../src/server/store/name-rows.ts";
 import type { Store } from "../../../src/server/store/store.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../../src/server/testing/memory-server.ts";
+import { createDoor } from "../../../src/server/villages/door.ts";
+import { createMembership } from "../../../src/server/villages/membership.ts";
 import { openPatCounter } from "../../../src/server/web/embed-routes.ts";
+import { allCapabilities } from "../../../src/shared/capabilities.ts";
 import { createVirtualClock } from "../../../src/simulation/virtual-clock.ts";
+import { encodeVillageCode } from "../../../src/tunnel/village-code.ts";
 import { contentOf, forEachFault, outage, withFaults } from "../../support/faulty-store.ts";
 import { storeAppearance } from "../../support/name-rows.ts";
 import {
@@ -94,6 +100,14 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
   });
   const pats = openPatCounter({ ...deps, notify: async () => {} });
   const assignments = { assignedVillageOf: async () => 2 };
+  const closedVillages = openClosedVillages(deps);
+  const door = createDoor({
+    ...deps,
+    closedVillages,
+    blocklist: { hasNara: () => false },
+    isPrivate: false,
+  });
+  const villageDeps = { ...deps, rows: openNameRows(deps), closedVillages, door };
   const server = createMemoryServer(clock, {
     ...deps,
     lookUp: createAppearanceLookUps({
@@ -104,6 +118,14 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
     }).lookUp,
     notify: notifier.notify,
     pushHandlers: notifier.handlers,
+    villageHandlers: createVillageHandlers({
+      ...villageDeps,
+      membership: createMembership(villageDeps),
+      assignments: { findOpenVillage: async () => 2 },
+      capabilities: new Set(allCapabilities),
+      crypto: { verify: async () => [] },
+      notify: undefined,
+    }),
   });
   const connect = async (name: keyof typeof keys) => {
     const quota = createDailyQuota(clock, { ...limits.daily, ...daily });
@@ -185,8 +207,8 @@ async function expectCorrectOrError(
 
 type AtLeastOne<Case> = readonly [Case, ...Case[]];
 
-/** The server has its removals in memory. */
-type StoreMethod = Exclude<ApiMethod, "directory.removals">;
+/** The server has its removals in memory, and what a founding stores is random. */
+type StoreMethod = Exclude<ApiMethod, "directory.removals" | "village.found">;
 
 /** Alice's requests. The type requires every method that uses the store. */
 const requests: { readonly [Method in StoreMethod]: AtLeastOne<ApiParams<Method>> } = {
@@ -217,6 +239,11 @@ const requests: { readonly [Method in StoreMethod]: AtLeastOne<ApiParams<Method>
     { unsubscribe: [endpoint] },
   ],
   "report.send": [reportOf("ruder")],
+  "village.read": [{ former: 1e9 }],
+  "village.inspect": [{ code: encodeVillageCode(1e9, segment) }],
+  "village.join": [{ code: encodeVillageCode(1e9, segment) }],
+  "village.move": [{}],
+  "village.manage": [{ type: "replace-link" }],
   "directory.owners": [{ names: ["bob", "nobody"] }],
   "directory.presence": [{ names: ["bob", "nobody"] }],
 };
@@ -230,8 +257,10 @@ test.for(Object.keys(requests) as StoreMethod[])("%s is correct or unavailable",
     }, "unavailable");
 });
 
-/** The arguments of every command but `repair`, which works on the file instead of a store. */
-const commands: Readonly<Record<Exclude<AdminCommandName, "repair">, AtLeastOne<string[]>>> = {
+/** The arguments of every command but `repair`, which works on the file, and `keeper-link`, whose output is random. */
+const commands: Readonly<
+  Record<Exclude<AdminCommandName, "repair" | "keeper-link">, AtLeastOne<string[]>>
+> = {
   status: [[]],
   reports: [[], [reportId], [reportId, "--dismiss"]],
   block: [[], ["alice"], ["nobody"]],

@@ -61,11 +61,11 @@ test.concurrent("a nara that arrives as soon as the server has started gets its 
   for (const name of residents) await alice.waitForMessage(`"From":"${name}"`, '"To":"alice"');
 });
 
-test.concurrent("an invited nara joins its friend's village, unless that village is too far above its size", async (context) => {
+test.concurrent("an invited nara joins its friend's village, also if that is full", async (context) => {
   const relay = await relayFor(context, "--village-size 2");
   expect(await villagesOf(relay, ["a", "b", "alice", "d"])).toEqual([1, 1, 2, 2]);
   const nearAlice = { villagePreference: { village: 0, near: "alice" } };
-  expect(await villagesOf(relay, ["bob", "carol", "a"], nearAlice)).toEqual([2, 3, 1]);
+  expect(await villagesOf(relay, ["bob", "carol", "a"], nearAlice)).toEqual([2, 2, 1]);
 });
 
 test.concurrent("a reconnecting nara keeps its village if the server has lost its assignment", async (context) => {

@@ -59,7 +59,7 @@ const secondStages = readdirSync("dist/page/assets")
   .map((name) => `assets/${name}`);
 
 test("both stages of the page and the worker, with the MQTT client, stay small", () => {
-  expect(compressedKilobytes([...firstStages, ...secondStages])).toBeLessThan(334);
+  expect(compressedKilobytes([...firstStages, ...secondStages])).toBeLessThan(340);
 });
 
 test("the stages import no other file, which would take one more round trip", () => {

@@ -26,6 +26,7 @@ import {
   lookUpOwner,
   maxInvitations,
   profiles,
+  refusesFriendRequests,
   verifyCard,
 } from "./contacts.ts";
 import { type Conversations, isRefused, messageRecordId, messages } from "./conversations.ts";
@@ -111,7 +112,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
   };
 
   const sendFriendRequest = async (name: string) => {
-    if (nara.strangerPolicy.current() === "hidden") return err({ code: "friend-requests-off" });
+    if (refusesFriendRequests(nara)) return err({ code: "friend-requests-off" });
     const kind = nara.directory.kindOf(name);
     const hasNoUser = kind !== "person" && kind !== "unknown";
     if (hasNoUser || nara.supportOf(name, directMail) === "unsupported")

@@ -181,3 +181,7 @@ export async function verifyCard(
   if (knownKey === undefined) return "unknown";
   return knownKey === key ? "valid" : "impostor";
 }
+
+/** In a closed village, the server lets only members ask each other. */
+export const refusesFriendRequests = ({ strangerPolicy, mesh }: FriendsContext): boolean =>
+  strangerPolicy.current() === "hidden" && !mesh.isVillageClosed();

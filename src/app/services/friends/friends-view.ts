@@ -1,4 +1,5 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
+
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { CharacterId } from "../../base/characters.ts";
 import { maxFriends } from "../../base/mail-limits.ts";
@@ -14,6 +15,7 @@ import {
   listFriends,
   listOpenInvitations,
   listRequests,
+  refusesFriendRequests,
 } from "./contacts.ts";
 import {
   type Conversations,
@@ -309,7 +311,7 @@ function newsOf(conversations: Conversations, friends: readonly NaraCard[]): Fri
 export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): FriendsView {
   const { userData, clock } = nara;
   const { conversations, gate, mailbox, myCard } = deps;
-  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), nara.strangerPolicy.current() === "hidden"];
+  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), refusesFriendRequests(nara)];
   // The gate would omit a blocked friend, but its messages must not be counted either.
   const friends = listFriends(userData);
   const blocked = new Set(friends.filter(({ card }) => gate.standingOf(card) === "blocked"));

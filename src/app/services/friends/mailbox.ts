@@ -32,6 +32,7 @@ import {
   maxRequests,
   profiles,
   redemptions,
+  refusesFriendRequests,
   verifyCard,
 } from "./contacts.ts";
 import {
@@ -201,7 +202,7 @@ export function createMailReceiver(nara: FriendsContext, deps: MailReceiverDeps)
       nara.drops.count("malformed");
       return discard();
     }
-    if (mail.content.type === "ask" && nara.strangerPolicy.current() === "hidden") return discard();
+    if (mail.content.type === "ask" && refusesFriendRequests(nara)) return discard();
     const { key: friendKey, name } = mail.from;
     // A friend is identified by key, even if another nara has since taken the name.
     const isKnown = findFriend(userData, friendKey)?.card.name === name;

@@ -3,11 +3,11 @@
 import * as v from "valibot";
 import { createListeners } from "../../../nara/base/listeners.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { cleanText, cutText, postcardLimit } from "../../../nara/codec/written-text.ts";
 import { type Stamp, stamps } from "../../../nara/events/gestures.ts";
-import { isPostKind, postTtlMs } from "../../../nara/events/service-event.ts";
+import { isPostKind, postTtlMs, slotCounts } from "../../../nara/events/service-event.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { Postcard } from "../../../nara/mesh/wire/protocol.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
@@ -16,7 +16,13 @@ import type { ServiceEvent, ServiceEventKind } from "../../../nara/runtime/store
 import { toServiceEvent } from "../../../nara/runtime/stored-event.ts";
 import { historyService } from "../../../nara/services/history/history.ts";
 import { postcardsService } from "../../../nara/services/postcards/postcards.ts";
-import { cardEvent, chooseSlot, postStoreService, slotCounts, stampEvent } from "./post-events.ts";
+import {
+  cardEvent,
+  cardReferenceOf,
+  chooseSlot,
+  postStoreService,
+  stampEvent,
+} from "./post-events.ts";
 
 /**
  * A postcard that the village keeps for a week.
@@ -68,8 +74,6 @@ export interface KeptPostcardsView {
 
 /** How long a command waits for the earlier cards, and for a confirmation. */
 const timeoutMs = 10_000;
-/** A journey that is retried within this time needs no new event. */
-const retryWindowMs = 3_600_000;
 
 export const keptPostcardsService = builtInService({
   name: "kept-postcards",
@@ -79,6 +83,8 @@ export const keptPostcardsService = builtInService({
     const { me, ledger } = nara;
     const changes = createListeners<void>(nara.log);
     const unconfirmed = new Set<string>();
+    const withdrawals = createListeners<string>(nara.log);
+    let mayPost = (_key: string): boolean => true;
     let isLoaded = false;
     let cache: KeptPostcardsView | undefined;
 
@@ -95,19 +101,19 @@ export const keptPostcardsService = builtInService({
         .ofKind("service")
         .filter(({ payload }) => payload.kind === kind.kind)
         .map((event) => toServiceEvent(kind, event))
-        .filter(({ atMs }) => nowMs() - atMs < postTtlMs)
+        .filter(({ atMs, authorKey }) => nowMs() - atMs < postTtlMs && mayPost(authorKey))
         .sort((a, b) => a.atMs - b.atMs);
     const readOwn = <Payload>(kind: ServiceEventKind<Payload>) =>
       read(kind).filter(({ authorKey }) => authorKey === me.publicKey);
 
-    /** Returns the stamps by the name of a card's author and its journey. */
+    /** Returns the confirmed stamps, by `cardReferenceOf` and then by name. */
     const groupStamps = () => {
       const groups = new Map<string, Map<string, PostcardStamp>>();
-      for (const { author: name, atMs, payload } of read(stampEvent)) {
-        const card = `${payload.author} ${payload.journey}`;
+      for (const { id, author: name, atMs, payload } of read(stampEvent)) {
         const stamp = stamps.find((known) => known === payload.stamp);
-        if (stamp === undefined || name === payload.author) continue;
-        groups.set(card, (groups.get(card) ?? new Map()).set(name, { name, stamp, atMs }));
+        if (stamp === undefined || unconfirmed.has(id)) continue;
+        const group = groups.get(payload.card) ?? new Map();
+        groups.set(payload.card, group.set(name, { name, stamp, atMs }));
       }
       return groups;
     };
@@ -116,7 +122,7 @@ export const keptPostcardsService = builtInService({
       const groups = groupStamps();
       return read(cardEvent)
         .map(({ id, author, authorKey, atMs, payload }): KeptPostcard => {
-          const answers = groups.get(`${author} ${payload.journey}`);
+          const answers = groups.get(cardReferenceOf(authorKey, payload.journey));
           return {
             id,
             journeyId: payload.journey,
@@ -139,35 +145,47 @@ export const keptPostcardsService = builtInService({
         await waitAtMost(nara, timeoutMs, history.whenPostArrives());
     };
 
-    const confirm = async (emitted: Result<ServiceEvent, unknown>) => {
-      if (!emitted.ok) return err({ code: "not-sent" });
-      let isConfirmed = false;
-      const delivered = history.deliveryOf(emitted.value.id).then(({ ok }) => (isConfirmed = ok));
-      await waitAtMost(nara, timeoutMs, delivered);
-      return isConfirmed ? ok(undefined) : err({ code: "unconfirmed" });
+    /** Emits an event, and resolves with the outcome of its delivery, which may be never. */
+    const deliver = async <Payload>(kind: ServiceEventKind<Payload>, payload: Payload) => {
+      const emitted = nara.emit(kind, payload);
+      if (!emitted.ok) return false;
+      const { id } = emitted.value;
+      unconfirmed.add(id);
+      refresh();
+      const { ok: isStored } = await history.deliveryOf(id);
+      if (isStored && unconfirmed.delete(id)) refresh();
+      return isStored;
+    };
+
+    const confirm = async (delivery: Promise<boolean>) => {
+      let isStored: boolean | undefined;
+      await waitAtMost(
+        nara,
+        timeoutMs,
+        delivery.then((outcome) => (isStored = outcome)),
+      );
+      return isStored
+        ? ok(undefined)
+        : err({ code: isStored === false ? "not-sent" : "unconfirmed" });
     };
 
     const keep = async ({ id: journey, message: text }: Postcard): Promise<void> => {
       await whenSlotsAreKnown();
       const own = readOwn(cardEvent).filter(({ payload }) => payload.text !== "");
+      // A postcard that is sent again takes its own place.
       const same = own.find(({ payload }) => payload.text === text);
-      if (same && nowMs() - same.atMs < retryWindowMs) return;
       const slot = same?.payload.slot ?? chooseSlot(own, slotCounts.cards);
-      const emitted = nara.emit(cardEvent, { slot, journey, text });
-      if (!emitted.ok) return nara.log.info(`cannot keep a postcard: ${emitted.error.message}`);
-      const { id } = emitted.value;
-      unconfirmed.add(id);
-      refresh();
-      void history.deliveryOf(id).then(({ ok }) => ok && unconfirmed.delete(id) && refresh());
+      void deliver(cardEvent, { slot, journey, text });
     };
 
     const answer = async (id: string, stamp: Stamp) => {
       await whenSlotsAreKnown();
       const card = view().cards.find((it) => it.id === id && it.from.key !== me.publicKey);
       if (card === undefined) return err({ code: "forgotten-postcard" });
-      const [author, journey] = [card.from.name, card.journeyId];
+      const journey = card.journeyId;
+      const reference = cardReferenceOf(card.from.key, journey);
       const own = readOwn(stampEvent);
-      const earlier = own.find(({ payload: it }) => it.author === author && it.journey === journey);
+      const earlier = own.find(({ payload }) => payload.card === reference);
       const slot = earlier?.payload.slot ?? chooseSlot(own, slotCounts.stamps);
       // Whoever has carried the card answers its author directly too, as any carrier does.
       const isCarried = postcards.views
@@ -176,14 +194,15 @@ export const keptPostcardsService = builtInService({
           (it) => it.id === journey && it.from.key === card.from.key && !it.answer,
         );
       if (isCarried) void postcards.commands.answerPostcard.run(journey, stamp);
-      return confirm(nara.emit(stampEvent, { slot, author, journey, stamp }));
+      return confirm(deliver(stampEvent, { slot, card: reference, stamp }));
     };
 
     const withdraw = async (id: string) => {
       await whenSlotsAreKnown();
       const card = readOwn(cardEvent).find((it) => it.id === id);
       if (card === undefined) return err({ code: "forgotten-postcard" });
-      return confirm(nara.emit(cardEvent, { slot: card.payload.slot, journey: "", text: "" }));
+      withdrawals.notify(id);
+      return confirm(deliver(cardEvent, { slot: card.payload.slot, journey: "", text: "" }));
     };
 
     postcards.setKeeper(keep);
@@ -195,17 +214,42 @@ export const keptPostcardsService = builtInService({
       unconfirmed.delete(removed.event.id);
       refreshAfter(removed);
     });
+    // What has been taken down must not stay among the cards that this nara has carried.
+    let listed: readonly KeptPostcard[] = [];
+    const dropUnlisted = (): void => {
+      const { cards } = view();
+      const ids = new Set(cards.map(({ id }) => id));
+      for (const { id, from, journeyId } of listed)
+        if (!ids.has(id)) postcards.forgetCarried(from.key, journeyId);
+      listed = cards;
+    };
+    let isDropDue = false;
+    changes.add(() => {
+      if (isDropDue) return;
+      isDropDue = true;
+      nara.after(200, () => {
+        isDropDue = false;
+        dropUnlisted();
+      });
+    });
 
     return {
       onChange: changes.add,
-      /** Returns the stamps for this nara's postcards, also for those that have expired since. */
-      listOwnStamps: () =>
-        [...groupStamps()].flatMap(([card, answers]) => {
-          const [author, journeyId = ""] = card.split(" ");
-          return author === me.name
-            ? [...answers.values()].map((it) => ({ ...it, journeyId }))
-            : [];
-        }),
+      /** Calls a listener with the id of each postcard that the user takes back. */
+      onWithdrawn: withdrawals.add,
+      /** Hides the postcards and stamps of the keys that fail a rule. Call it again when its results change. */
+      setAuthorRule(rule: typeof mayPost): void {
+        mayPost = rule;
+        refresh();
+      },
+      /** Returns the stamps for this nara's postcards with these journeys, also if the cards have expired. */
+      listOwnStamps(journeyIds: readonly string[]) {
+        const groups = groupStamps();
+        return (groups.size === 0 ? [] : journeyIds).flatMap((journeyId) => {
+          const answers = groups.get(cardReferenceOf(me.publicKey, journeyId));
+          return answers ? { journeyId, answers: [...answers.values()] } : [];
+        });
+      },
       start() {
         void history.whenPostArrives().then(() => {
           isLoaded = true;

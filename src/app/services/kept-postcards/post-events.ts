@@ -4,16 +4,16 @@
  * Invariants:
  * 1. An author has a few slots for cards, and some for stamps. A newer event replaces the one in its slot,
  *    so no key can hold more, and a card without a text withdraws the earlier one.
- * 2. A stamp names a card by its author and its journey. It earns no clout.
+ * 2. A stamp names a card by a hash, and so holds nothing of the card's author. It earns no clout.
  * 3. Each event expires after `postTtlMs`. A withdrawal is newer than its card, and so outlasts it.
  */
+
 import { safeInt, struct, text } from "../../../nara/codec/go-types.ts";
-import { postKinds } from "../../../nara/events/service-event.ts";
+import { hashId } from "../../../nara/codec/hash-id.ts";
+import { postKinds, slotCounts } from "../../../nara/events/service-event.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { type ServiceEvent, storedEvent } from "../../../nara/runtime/stored-event.ts";
-
-export const slotCounts = { cards: 3, stamps: 30 };
 
 const inSlots =
   (count: number) =>
@@ -28,9 +28,13 @@ export const cardEvent = storedEvent(postKinds.card, cardPayload, {
 
 export const stampEvent = storedEvent(
   postKinds.stamp,
-  struct({ slot: safeInt, author: text, journey: text, stamp: text }),
+  struct({ slot: safeInt, card: text, stamp: text }),
   { replaces: inSlots(slotCounts.stamps) },
 );
+
+/** Returns what a stamp says in `card`. */
+export const cardReferenceOf = (authorKey: string, journey: string): string =>
+  hashId(`${authorKey} ${journey}`);
 
 /** Returns the text of a kept postcard, and undefined for any other event. */
 export function keptTextOf({ kind, payload }: SyncEvent): string | undefined {

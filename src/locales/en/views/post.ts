@@ -18,11 +18,13 @@ export const postcards = {
   keptWhileAwake: "Anyone can read it for up to a week, while a nara that has it keeps running.",
   weekTitle: "This week's postcards",
   isNew: "new",
-  kept: "Kept for a week.",
+  kept: (day: string) => `Kept until ${day}.`,
+  /** Is shown before sending, while the village has as many cards of the user as it keeps. */
+  replaces: (beginning: string) => `It keeps three of yours, so this replaces “${beginning}”.`,
   keptForNow: "Kept while other naras are running.",
   notKeptYet: "Not kept yet.",
   takeBack: "Take back",
-  takenBack: "Taken back. Naras that carried it may still show it until they close.",
+  takenBack: "Taken back. Whoever has read it may remember it.",
   /** Is shown before sending, while the last postcard that earned clout is recent. */
   earnsNothing: (time: string, hasOutsiders: boolean) =>
     `Until ${time}, further ones earn no clout${hasOutsiders ? ", unless naras from elsewhere stamp them" : ""}.`,

@@ -5,3 +5,4 @@ export * from "./devices.ts";
 export * from "./neighbours.ts";
 export * from "./post.ts";
 export * from "./settings.ts";
+export * from "./village.ts";

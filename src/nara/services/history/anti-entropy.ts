@@ -37,6 +37,8 @@ export interface AntiEntropy {
   hasEnded(part: FeedPart): boolean;
   /** Reads the sources once. */
   read(parts: readonly FeedPart[]): Promise<PollOutcome>;
+  /** Reads the kept postcards once, which `catchUp` does not wait for. Resolves with whether they have ended. */
+  readPost(): Promise<boolean>;
   subscriptionTo(peer: string): Subscription;
   sources(): readonly string[];
 }
@@ -64,7 +66,10 @@ const maxServicePeriodMs = 60_000;
 const sourceCounts = { any: 4, sharers: 3 };
 const retryBackoff = { firstMs: 250, maxMs: 60_000 };
 /** What Home shows is read from all sources before any is asked for the rest. */
-const stages: readonly (readonly FeedPart[])[] = [["own", "latest"], ["older"], ["post"]];
+const stages: readonly (readonly FeedPart[])[] = [["own", "latest"], ["older"]];
+/** Kept postcards follow this much later, which lets the requests for faces and the ladder go first. */
+const postDelayMs = 300;
+
 /** A ledger with fewer events than this has only what the plaza has brought since the start. */
 const nearlyEmpty = 200;
 
@@ -101,7 +106,9 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   const isUnfinished = (peer: string): boolean => {
     const subscription = subscriptions.get(peer);
     return (
-      subscription !== undefined && awaited.has(subscription) && subscription.isBehind(feedParts)
+      subscription !== undefined &&
+      awaited.has(subscription) &&
+      subscription.isBehind(feedParts.filter((part) => part !== "post"))
     );
   };
 
@@ -149,16 +156,24 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
     return groups.flat().some(isBehind) ? "behind" : "ended";
   };
 
+  const markEnded = (part: FeedPart): void => {
+    ended.add(part);
+    waiting.get(part)?.resolve();
+  };
+
+  const readPost: AntiEntropy["readPost"] = async () => {
+    const hasEnded = !keepsPost() || (await read(["post"])) === "ended";
+    if (hasEnded) markEnded("post");
+    return hasEnded;
+  };
+
   const readStages = async (): Promise<PollOutcome> => {
     let worst: PollOutcome = "ended";
     for (const parts of stages.filter((stage) => stage.every(isWanted))) {
       const outcome = await read(parts);
       if (outcome === "failed") return outcome;
       if (outcome === "behind") worst = outcome;
-      for (const part of worst === "ended" ? parts : []) {
-        ended.add(part);
-        waiting.get(part)?.resolve();
-      }
+      if (worst === "ended") parts.forEach(markEnded);
     }
     return worst;
   };
@@ -167,9 +182,11 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   const attempt = async (): Promise<boolean> => {
     lastOutcome = "failed";
     lastOutcome = await readStages();
+    if (lastOutcome !== "failed" && keepsPost()) readingPost.runSoon(postDelayMs);
     return lastOutcome === "ended";
   };
   const retryDelayMs = (retries: number) => backoffMs(retryBackoff, retries, nara.random);
+  const readingPost = createBackgroundTask(nara, readPost, undefined, retryDelayMs);
   const reading = createBackgroundTask(nara, attempt, undefined, retryDelayMs);
   const catchUp = async (): Promise<PollOutcome> => {
     if (hasStarted) await reading.run();
@@ -199,7 +216,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
     const subscription = subscriptionTo(next);
     subscriptions.delete(next);
     subscriptions.set(next, subscription);
-    await subscription.poll(stages.flat().filter(isWanted));
+    await subscription.poll([...stages.flat(), "post" as const].filter(isWanted));
   };
 
   return {
@@ -207,7 +224,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
       hasStarted = true;
       // A resident restores its ledger from disk, and its peers have little to add.
       if (nara.ledger.count() < nearlyEmpty && !isResident(me.name))
-        for (const part of [...stages.flat(), "checkpoints"] as const) empty.add(part);
+        for (const part of [...stages.flat(), "post", "checkpoints"] as const) empty.add(part);
       nara.after(periodMsFor(followed().length), pollNext);
     },
     catchUp,
@@ -224,6 +241,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
     },
     hasEnded: (part) => ended.has(part),
     read,
+    readPost,
     subscriptionTo,
     sources,
   };

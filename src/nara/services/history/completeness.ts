@@ -46,7 +46,7 @@ export async function completeHistory(
 
   let undecided: readonly string[] = [];
   const readFeeds = async (): Promise<boolean> => {
-    if ((await feeds.catchUp()) !== "ended") return false;
+    if ((await feeds.catchUp()) !== "ended" || !(await feeds.readPost())) return false;
     const keys = new Map(listDisputed().map((name) => [name, nara.keyring.keyOf(name)]));
     const unknown = await pinOwners(nara, [...keys.keys()]);
     undecided = unknown ?? [];

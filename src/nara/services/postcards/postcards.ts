@@ -302,7 +302,6 @@ export const postcardsService = builtInService({
       // Register before sending, because the postcard may return before the first carrier responds.
       journeys.start(card, nowMs(nara));
       changes.notify();
-      const keeping = script ? undefined : keep?.(card);
       let mayTravel = false;
       const sendCardTo = sendTo(card);
       const offer = () =>
@@ -320,8 +319,10 @@ export const postcardsService = builtInService({
       if (result.ok) journeys.markTaken(card.id, result.value);
       else if (!mayTravel) journeys.forget(card.id);
       changes.notify();
-      await keeping;
-      if (result.ok || mayTravel || journeys.progressOf(card.id) === "home") return ok(card);
+      if (result.ok || mayTravel || journeys.progressOf(card.id) === "home") {
+        if (script === undefined) await keep?.(card);
+        return ok(card);
+      }
       const detail = `${result.error.name}: ${result.error.message}`;
       return err({ code: "postcard-not-taken", detail });
     };
@@ -347,9 +348,13 @@ export const postcardsService = builtInService({
     return {
       carry,
       send,
-      /** Sets what stores the text of each postcard that the user sends, while the postcard travels. */
+      /** Sets what stores the text of each postcard of the user that a carrier has taken. */
       setKeeper(keeper: typeof keep): void {
         keep = keeper;
+      },
+      forgetCarried(authorKey: string, id: string): void {
+        carriedCards = carriedCards.filter((card) => card.id !== id || card.from.key !== authorKey);
+        changes.notify();
       },
       /** Returns this nara's postcards that have returned, newest first. */
       home: journeys.gallery,

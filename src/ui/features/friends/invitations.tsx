@@ -279,6 +279,10 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
    * invitation has been withdrawn.
    */
   const canAccept = (): boolean => isConnected(client.view);
+  const livesElsewhere = ({ clout, neighbours } = client.view): boolean =>
+    client.offers("residents") &&
+    clout?.isCurrent === true &&
+    !neighbours.some(({ publicKey }) => publicKey === props.invitation.from.key);
   let isOpen = true;
   onCleanup(() => {
     isOpen = false;
@@ -306,6 +310,9 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
         <Creature appearance={props.invitation.from} mood="happy" />
         <p class="character">{texts.wantsToBeFriends(<CardName card={props.invitation.from} />)}</p>
       </div>
+      <Show when={livesElsewhere()}>
+        <p class="help">{useViewTexts("closedVillage").livesElsewhere}</p>
+      </Show>
       <form onSubmit={accept}>
         <Show when={lacksNickname}>
           <TextField

@@ -47,7 +47,8 @@ const OwnClout = () => {
   const state = createMemo(() => cloutStateOf(view.clout, isCutOff(view)));
   const whoseOpinion = (): string => {
     const [blindSpot] = view.clout?.cause === "ignored" ? listBlindSpots(view.me.personality) : [];
-    return blindSpot ? texts.ownObjection(blindSpot.trait) : texts.ownOpinion;
+    if (blindSpot) return texts.ownObjection(blindSpot.trait);
+    return tenthsOf(view.clout?.points ?? 0) === 0 ? texts.noneYet : texts.ownOpinion;
   };
   const mark = (which = state()) => (which === "current" ? undefined : texts.states[which]);
   const change = useCloutChange();

@@ -38,6 +38,7 @@ import {
   RecoveryOffer,
   TodaysDreamSlot,
 } from "./offers.tsx";
+import { VillageNews } from "./village-news.tsx";
 
 export const Home = () => {
   const { client, flags, reducedMotion, startQueue } = usePage();
@@ -81,6 +82,7 @@ export const Home = () => {
           </Deferred>
           <Deferred>
             <div class="notices">
+              <VillageNews />
               <ConnectionNotice />
               <SignInNotice />
               <LostDeviceQuestion />

@@ -27,6 +27,7 @@ import "./me.css";
 /** The screens that the page links to, each with the SVG path data of its icon (24×24 view box). */
 const icons = {
   nara: "M12 20C2 13 3 5.500 8 5.500c2 0 3.300 1 4 2.500.7-1.500 2-2.500 4-2.500 5 0 6 7.500-4 14.500Z",
+  village: "M2 20h20M4 20v-7l4-4 4 4v7M12 20V9l4.500-5L21 9v11M16.500 20v-4",
   album: "M4 5h16v14H4zM4 16l5-5 4 4 2.500-2.500L20 17M15.500 9h.01",
   notebook: "M6 4h13v16H6zM4 8h4M4 12h4M4 16h4M11 9h5",
   devices: "M3 6h15v3M3 6v10h9M7 19h5M15 12h6v8h-6z",
@@ -40,9 +41,11 @@ export const Me = () => {
   const common = useTexts("common");
   const { me } = client.view;
   const open = useView();
+  const hasVillage = (): boolean =>
+    client.offers("founding") || !!client.view.closedVillage.current;
   const places = () =>
     (Object.keys(icons) as (keyof typeof icons)[]).filter(
-      (view) => view !== "devices" || canSync(client),
+      (view) => (view !== "devices" || canSync(client)) && (view !== "village" || hasVillage()),
     );
   return (
     <Page class="me">

@@ -2,6 +2,7 @@
  * The controls for blocking a nara, and the dialog for reporting its profile, a letter, a postcard
  * or an event's text to the server's operator.
  */
+
 import { useLocation } from "@solidjs/router";
 import {
   type Component,
@@ -16,13 +17,14 @@ import {
 import type { AbuseReportSelection } from "../../../app/services/abuse-reports.ts";
 import type { Evidence } from "../../../app/services/block-evidence.ts";
 import type { FriendView } from "../../../app/view/view.ts";
-import { Fold } from "../../components/controls.tsx";
+import { Fold, Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CopyButton } from "../../components/share.tsx";
 import { findBlocked, useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { useViewTexts } from "../../context/view-texts.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
 import { AbuseReportProfileLink, type NamedKey, useReportable } from "./report-links.tsx";
 import "./moderation.css";
@@ -229,6 +231,8 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
   const texts = useTexts("moderation");
   const feedback = createFeedback();
   const draft = drafts.open({ kind: "report", subject: props.nara.key });
+  const village = useViewTexts("closedVillage");
+  const [isForKeepers, setForKeepers] = createSignal(false);
   const [isSent, setSent] = createSignal(false);
   const [evidence, setEvidence] = createSignal<Evidence>();
   const type = () => evidence()?.type ?? props.item.selection.type;
@@ -242,7 +246,12 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
     event.preventDefault();
     if (feedback.busy()) return;
     const comment = draft.text();
-    const request = client.request("report", [props.nara, selection(), comment?.trim() ?? ""]);
+    const request = client.request("report", [
+      props.nara,
+      selection(),
+      comment?.trim() ?? "",
+      isForKeepers(),
+    ]);
     if (setSent((await feedback.waitFor(request, texts.sending)).ok)) draft.settle(comment);
   };
   return (
@@ -265,7 +274,10 @@ const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: Report
         >
           <EvidenceChoice naraKey={props.nara.key} chosen={evidence()} onChoose={setEvidence} />
         </Show>
-        <p>{texts.disclosures[type()]}</p>
+        <Show when={client.view.closedVillage?.current}>
+          <Toggle label={village.toKeepers} isOn={isForKeepers()} onChange={setForKeepers} />
+        </Show>
+        <p>{isForKeepers() ? village.keepersSee : texts.disclosures[type()]}</p>
         <label class="field">
           {texts.comment}
           <textarea

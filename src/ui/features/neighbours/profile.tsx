@@ -23,6 +23,7 @@ import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { BlockedSheet, DeletedNotice } from "../moderation/moderation.tsx";
 import { WithPresentViews } from "../residents/residents.tsx";
+import { MoveToFriend } from "../village/join.tsx";
 import { LastSeen, OnlineStatus } from "./neighbours.tsx";
 import {
   BlockAndRemove,
@@ -211,6 +212,9 @@ const Interactions = (props: { readonly subject: ProfileSubject; pat(): void }) 
   return (
     <>
       <Requests requests={requests()} />
+      <Show when={relation() === "friend" && friend()?.elsewhere}>
+        <MoveToFriend name={name()} />
+      </Show>
       <Show when={relation() === "deleted" && friend()}>
         {(deleted) => <DeletedNotice friend={deleted()} />}
       </Show>

@@ -1,7 +1,8 @@
 /** The postcards that the village has kept from the last week. */
 
-import { createEffect, createMemo, For, on, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on, onCleanup, Show } from "solid-js";
 import type { KeptPostcard } from "../../../app/services/kept-postcards/kept-postcards.ts";
+import { postTtlMs } from "../../../nara/events/service-event.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback, Feedback } from "../../components/feedback.tsx";
@@ -13,6 +14,7 @@ import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
+import { PinnedPostcard } from "../home/village-news.tsx";
 import { createFold, FoldedText } from "../moderation/fold.tsx";
 import { FlagLink } from "../moderation/report-links.tsx";
 import { StampChoice } from "./postcard.tsx";
@@ -21,6 +23,7 @@ export const KeptPostcards = () => {
   const { client } = usePage();
   const { view } = client;
   const texts = useViewTexts("postcards");
+  const village = useViewTexts("closedVillage");
   // A card that is taken back leaves the list at once, so the list reports a failure.
   const feedback = createFeedback();
   /** A card stays marked while the page is open, although it has been read. */
@@ -29,7 +32,15 @@ export const KeptPostcards = () => {
     new Set(),
   );
   const isInSight = useIsPageInSight();
-  const unreadUntilMs = createMemo(() => isInSight() && listUnreadPostcards(view)[0]?.atMs);
+  const [isListInView, setListInView] = createSignal(false);
+  const observer = new IntersectionObserver(
+    (all) => setListInView(all.at(-1)?.isIntersecting ?? false),
+    { rootMargin: "0px 0px -160px 0px" },
+  );
+  onCleanup(() => observer.disconnect());
+  const unreadUntilMs = createMemo(
+    () => isInSight() && isListInView() && listUnreadPostcards(view)[0]?.atMs,
+  );
   // Errors are ignored, because `StorageNotice` reports storage failures.
   createEffect(on(unreadUntilMs, (ms) => ms && void client.request("markPostcardsRead", [ms])));
   const withdraw = async (id: string): Promise<void> => {
@@ -37,9 +48,22 @@ export const KeptPostcards = () => {
   };
   return (
     <>
+      <Show when={view.closedVillage.current?.pinned}>
+        {(card) => (
+          <PinnedPostcard card={card()}>
+            <Show when={view.closedVillage.current?.code || card().from.key === view.me.publicKey}>
+              <p>
+                <LinkButton onClick={() => feedback.request("manageVillage", [{ type: "unpin" }])}>
+                  {village.unpin}
+                </LinkButton>
+              </p>
+            </Show>
+          </PinnedPostcard>
+        )}
+      </Show>
       <Show when={view.keptPostcards.cards.length > 0}>
         <PageSection title={texts.weekTitle}>
-          <ul class="travellers kept">
+          <ul class="travellers kept" ref={(list) => observer.observe(list)}>
             <Rows each={view.keptPostcards.cards}>
               {(card) => (
                 <Kept card={card} isMissed={missedIds().has(card.id)} onWithdraw={withdraw} />
@@ -64,11 +88,17 @@ const Kept = (props: {
   const texts = useViewTexts("postcards");
   const { timeAgo } = useTexts("common");
   const feedback = createFeedback();
+  const dates = useTexts("dates");
   const fold = createFold(() => props.card.foldedMessage);
   const isMine = (): boolean => props.card.from.key === client.view.me.publicKey;
+  const { pin } = useViewTexts("closedVillage");
+  const mayPin = (village = client.view.closedVillage.current): boolean =>
+    !!village?.code && village.pinned?.id !== props.card.id;
   const keeping = (): string => {
     if (!props.card.isKept) return texts.notKeptYet;
-    return client.offers("kept-postcards") ? texts.kept : texts.keptForNow;
+    return client.offers("kept-postcards")
+      ? texts.kept(dates.dateWithWeekday(props.card.atMs + postTtlMs))
+      : texts.keptForNow;
   };
   return (
     <li class="traveller">
@@ -130,6 +160,13 @@ const Kept = (props: {
             isBusy={feedback.busy()}
             onChoose={(stamp) => feedback.request("stampPostcard", [props.card.id, stamp])}
           />
+        </Show>
+        <Show when={mayPin()}>
+          <p>
+            <LinkButton onClick={() => feedback.request("pinPostcard", [props.card.id])}>
+              {pin}
+            </LinkButton>
+          </p>
         </Show>
         <ErrorFeedback feedback={feedback} />
       </div>

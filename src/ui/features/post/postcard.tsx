@@ -12,7 +12,9 @@ import type {
   CompletedPostcard,
   PostcardHop,
 } from "../../../app/view/view.ts";
+import { cutText } from "../../../nara/codec/written-text.ts";
 import type { Stamp } from "../../../nara/events/gestures.ts";
+import { slotCounts } from "../../../nara/events/service-event.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";
@@ -318,7 +320,12 @@ export const PostcardForm = () => {
     const cannotReturn = view.mesh.address === undefined && view.plaza.state === "open";
     if (cannotReturn) return texts.cannotReturn;
     const atMs = nextCreditMs();
-    const reach = client.offers("kept-postcards") ? texts.keptForAWeek : texts.keptWhileAwake;
+    const own = view.keptPostcards.cards.filter(({ from }) => from.key === view.me.publicKey);
+    const oldest = own[slotCounts.cards - 1]?.message;
+    const reach = [
+      client.offers("kept-postcards") ? texts.keptForAWeek : texts.keptWhileAwake,
+      ...(oldest ? [texts.replaces(cutText(oldest, { characters: 30, bytes: 200 }))] : []),
+    ].join(" ");
     if (atMs === undefined) return reach;
     // Go naras credit every postcard.
     const hasOutsiders = view.neighbours.some(

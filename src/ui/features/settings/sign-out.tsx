@@ -21,6 +21,7 @@ import { useViewTexts } from "../../context/view-texts.ts";
 import { ShownCode } from "../devices/codes.tsx";
 import { createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { isLastKeeper, LastKeeperNotice } from "../village/members.tsx";
 import { erasureScope, useErasureText } from "./erasure-text.ts";
 import { ReplacedNarasWarning } from "./replaced-naras.tsx";
 
@@ -128,6 +129,7 @@ export const DeleteNara = () => {
   return (
     <>
       <p>{describeErasure(name())}</p>
+      <LastKeeperNotice />
       <ReplacedNarasWarning text={texts.alsoReplaced} />
       <Show when={scope() === "everywhere"}>
         <p class="notice">{texts.final}</p>
@@ -141,7 +143,7 @@ export const DeleteNara = () => {
         <button
           type="button"
           class="danger"
-          disabled={!isConfirmed() || feedback.busy()}
+          disabled={!isConfirmed() || feedback.busy() || isLastKeeper(client.view)}
           onClick={() => void feedback.request("erase", [], texts.deleting)}
         >
           {texts.button(name())}

@@ -34,7 +34,20 @@ function examplesOf(m: Mutator, me: Attacker): { [Method in ApiMethod]: () => Ap
   const names = () => ({ names: [m.text(me.name), "alice"] });
   const endpoint = "https://push.invalid/1";
   const sign = (text: string) => ({ text, signature: encodeBase64(me.keyPair.sign(utf8(text))) });
+  const code = () => ({ code: m.text(`v${"0".repeat(42)}`) });
   return {
+    "village.read": () => ({ former: m.pick([1, 2, 1e9]) }),
+    // A name that is refused, because a move would close the fuzzer's tunnel.
+    "village.found": () => ({ name: m.pick(["", " ", "\u202e"]) }),
+    "village.inspect": code,
+    "village.join": code,
+    "village.move": () => ({ near: me.name }),
+    "village.manage": () =>
+      m.pick([
+        { type: "pin", signedEvent: m.text("{}") },
+        { type: "remove", key: to },
+        { type: "close" },
+      ] as const),
     "mailbox.update": () => ({
       mode: m.pick(["replace", "merge"]),
       senders: [to],
