@@ -116,7 +116,7 @@ const naraAndApp = sources("nara/", "app/");
 
 /** Logic that the nara and the page must share. These files import only types, texts and valibot. */
 const naraFilesForPages = sources(
-  "nara/base/schemas.ts",
+  "nara/base/(?:post-limits|schemas).ts",
   "nara/codec/written-text.ts",
   "nara/events/quips.ts",
   // The first screen must not import this file, because its word lists are large.
@@ -160,6 +160,7 @@ const forRelay = sources(
   "nara/mesh/endpoints/peer-info.ts",
   "nara/neighbours/buzz.ts",
   "nara/runtime/custom-topics.ts",
+  "nara/services/presence/greeting-router.ts",
   "nara/sync/legacy-ledger.ts",
   // The platform, and the contract with the page.
   "app/gate/standing.ts",

@@ -32,13 +32,13 @@ import {
 import { tunnelVersion } from "../src/tunnel/version.ts";
 
 const recorded = {
-  version: 5,
-  handshake: "cd05bbfdcbe8",
+  version: 6,
+  handshake: "ab8c78abb575",
   frames: "eb1e9be8f9ed",
   relayRequests: "b5395aa53141",
-  serverApi: "eb18cbec95d4",
+  serverApi: "952542d652f9",
   meshPaths: "3ea495de09ce",
-  changesFeed: "1960209ef78f",
+  changesFeed: "5008ab75a22d",
 };
 
 const bytes = new Uint8Array(32).fill(7);

@@ -90,6 +90,8 @@ export async function reportClub(isSmall: boolean): Promise<void> {
       const nara = await createNara({ server: server.url, village: readCode() });
       await nara.start();
       naras.push(nara);
+      // All share one address, and so one rate limit.
+      await sleep((naras.length * pauseMs) / 50);
     }
     await sleep(15 * pauseMs);
     const [startS, startBytes] = [resourcesOf(server).cpuS, counter.bytes()];

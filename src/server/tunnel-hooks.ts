@@ -14,24 +14,27 @@ import {
   type TunnelHooks,
 } from "../relay/mesh/tunnel-session.ts";
 import type { NaraKey } from "../relay/plaza/last-wills.ts";
+import { parseVillageCode } from "../shared/village-code.ts";
 import {
   deadLinkReason,
   erasedReason,
   firstVillage,
   movedReason,
   privateReason,
+  storeFailureReason,
 } from "../tunnel/handshake.ts";
-import { parseVillageCode } from "../tunnel/village-code.ts";
+import type { Door } from "./access/door.ts";
+import type { Membership } from "./access/membership.ts";
 import type { Api } from "./api/api.ts";
 import { createApiAllowance, openApiSession } from "./api/api-session.ts";
 import type { Erasures } from "./erasure/erasures.ts";
 import type { DailyQuota } from "./store/capacity.ts";
 import { ignoreStoreError } from "./store/failures.ts";
+import { lasts } from "./store/name-row.ts";
+import type { NameRows } from "./store/name-rows.ts";
 import type { Store } from "./store/store.ts";
 import { tables } from "./store/tables.ts";
 import type { VillageAssignments } from "./villages/assignments.ts";
-import type { Door } from "./villages/door.ts";
-import type { Membership } from "./villages/membership.ts";
 
 interface TunnelHooksDeps {
   readonly clock: Clock;
@@ -41,6 +44,7 @@ interface TunnelHooksDeps {
   readonly erasures: Erasures;
   readonly assignments: VillageAssignments;
   readonly api: Api;
+  readonly rows: Pick<NameRows, "read">;
   readonly door: Door;
   readonly membership: Membership;
   readonly blocklist: Pick<Blocklist, "hasNara">;
@@ -74,9 +78,12 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
     const { link, insists } = nara.villagePreference ?? {};
     if (link === undefined || deps.blocklist.hasNara(name, key)) return;
     const village = await assignments.assignedVillageOf(name);
-    // Without villages, only having visited shows that a nara has a home.
+    // Without villages, only a registration or a recent visit shows that a nara has a home.
     const hasHome =
-      !door.isPrivate && (village !== undefined || (await activeUsers.get(name)) !== undefined);
+      !door.isPrivate &&
+      (village !== undefined ||
+        lasts(await deps.rows.read(name), "registered") ||
+        (await activeUsers.get(name)) !== undefined);
     if (hasHome && !insists) return;
     await membership.join({ name, key, village, quota: deps.quotaOf(clientIp) }, link);
   };
@@ -93,8 +100,13 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
       if (!door.isPrivate) return;
       // An outsider is refused before it is given a name.
       await followLink(nara, connection);
-      if (!(await door.mayEnter(firstVillage, nara.publicKey)))
-        connection.close(closeCode.policy, privateReason);
+      if (await door.mayEnter(firstVillage, nara.publicKey)) return;
+      if (!nara.villagePreference?.erases) return connection.close(closeCode.policy, privateReason);
+      // Nothing is stored for a key that does not own its name.
+      const isOwner = (await deps.names.ownerOf(nara.name)) === nara.publicKey;
+      if (isOwner && (await erasures.erase(nara, deps.quotaOf(connection.clientIp))) !== "erased")
+        return connection.close(closeCode.tryLater, storeFailureReason);
+      connection.close(closeCode.policy, erasedReason);
     },
     async admit(nara, connection) {
       const { clientIp } = connection;
@@ -116,7 +128,12 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
       const pass = door.isClosed(village) ? await door.passOf(village, key) : undefined;
       if (door.isClosed(village)) {
         if (pass === undefined) return void closeMoved();
-        door.watch({ village, key }, connection, onMoved, () => void deps.api.notify(key));
+        door.watch(
+          { village, key },
+          connection,
+          onMoved,
+          throttled(clock, () => void deps.api.notify(key)),
+        );
         void membership.renew(village, { name, key }).catch(ignoreStoreError);
       }
       const bootstrapPeers = await deps.bootstrapPeersOf(village);
@@ -149,4 +166,18 @@ async function closeErased(
     connection.close(closeCode.policy, erasedReason);
   else
     connection.close(closeCode.tryLater, "the server cannot finish deleting this nara right now");
+}
+
+/** Each change of a village makes every member ask, so a crowd that joins counts as one change in this time. */
+const minNoticeIntervalMs = 3000;
+
+/** Returns a function that runs a task at once, or else at the end of the interval. */
+function throttled(clock: Clock, task: () => void): () => void {
+  let dueMs = 0;
+  return () => {
+    const nowMs = clock.monotonicMs();
+    if (nowMs < dueMs) return;
+    dueMs = Math.max(nowMs, dueMs + minNoticeIntervalMs);
+    clock.after(dueMs - nowMs, task);
+  };
 }

@@ -3,7 +3,7 @@
  * link codes, recovery links, souls and backups. All of them are ASCII, and none contains
  * whitespace or quote marks, so what happened on the way can be undone without knowing which it is.
  */
-import { parseVillageCode } from "../tunnel/village-code.ts";
+import { parseVillageCode } from "./village-code.ts";
 
 /**
  * Undoes encodings and typography. Whatever may have been put between two characters of a secret,

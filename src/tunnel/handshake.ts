@@ -116,6 +116,8 @@ export interface VillagePreference {
   readonly link?: string | undefined;
   /** Whether to follow `link` from any village, and to be refused rather than live elsewhere. */
   readonly insists?: boolean | undefined;
+  /** Asks a private server that does not admit the nara to erase it, for which it has no other way. */
+  readonly erases?: boolean | undefined;
 }
 
 /**
@@ -205,6 +207,7 @@ const villagePreferenceSchema = v.object({
   near: v.string(),
   link: v.optional(v.string()),
   insists: v.optional(v.boolean()),
+  erases: v.optional(v.boolean()),
 });
 const addressSchema = v.pipe(v.string(), v.maxLength(255));
 const healthSchema = v.picklist(["unknown", "ok", "failing"]);

@@ -27,6 +27,7 @@ import type {
 } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
+import { kindOfNumber } from "../../nara/base/village-kinds.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { privateHost } from "../../nara/mesh/wire/protocol.ts";
 import { parseBusyReason, serverBusy } from "../../tunnel/busy-reason.ts";
@@ -45,6 +46,7 @@ import {
   type NameRefusal,
   parseNameRefusal,
   parseOwnedName,
+  privateReason,
   signedOffReason,
   type TunnelStatus,
   tunnelGraceMs,
@@ -183,7 +185,9 @@ export function createTunnelClient(
       serve,
       onOpen: (opened, welcome) => {
         // The nara may have been moved while it was disconnected.
-        if (village !== 0 && welcome.village !== village) return closeTunnel(movedReason);
+        const isEitherClosed = pass !== undefined || kindOfNumber(welcome.village) === "closed";
+        if (village !== 0 && welcome.village !== village && isEitherClosed)
+          return closeTunnel(movedReason);
         openedAtMs = clock.monotonicMs();
         tunnel = { ...opened, requestPeer: withCompression(opened.request) };
         cancelExpiry?.();
@@ -246,8 +250,9 @@ export function createTunnelClient(
   return {
     server: {
       ...api.server,
-      knock(link) {
-        inVillage &&= { ...inVillage, link };
+      needsInvitation: () => lastError === privateReason,
+      knock(request) {
+        inVillage &&= { ...inVillage, ...request };
         reconnectNow();
       },
     },

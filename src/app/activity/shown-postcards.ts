@@ -8,7 +8,6 @@ import type {
 } from "../../nara/services/postcards/postcards-view.ts";
 import type { Judge } from "../gate/gate.ts";
 import { admit, admitEach, type TextRule, verbatim } from "../gate/shown.ts";
-import type { KeptPostcard } from "../services/kept-postcards/kept-postcards.ts";
 
 /** Only the next carrier signs a hop's stamp, so anybody may have written it. */
 export const knownStamp: TextRule = (stamp) =>
@@ -43,24 +42,5 @@ export function admitCarriedCard(card: CarriedPostcard, judge: Judge) {
     signedCard: verbatim,
     answer: verbatim,
     hops: (hops) => admitHops(hops, judge),
-  });
-}
-
-export function admitKeptCard(card: KeptPostcard, judge: Judge) {
-  const author = judge.authorOf(card.from);
-  const { text } = author.visibility;
-  if (!author.hasPlace || text === "removed") return undefined;
-  const isFolded = text === "folded" && card.answer === undefined && card.message !== "";
-  return admit(isFolded ? { ...card, message: "", foldedMessage: card.message } : card, {
-    id: verbatim,
-    journeyId: author.matching(/^[\w+/=]{1,32}$/),
-    from: (it) => admit(it, { name: author.name, key: verbatim }),
-    message: author.opened,
-    foldedMessage: author.opened,
-    stamps: (all) =>
-      admitEach(all, (it) =>
-        judge.mayName(it.name) ? admit(it, { name: judge.mention, stamp: knownStamp }) : undefined,
-      ),
-    answer: knownStamp,
   });
 }

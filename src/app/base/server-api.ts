@@ -370,8 +370,10 @@ export interface ServerApi {
     method: Method,
     params: ApiParams<Method>,
   ): Promise<Result<ApiResult<Method>, ApiError>>;
-  /** Offers a village's code to a private server that has refused the nara, and connects again. */
-  knock?(code: string): void;
+  /** Returns whether the server is private, and has refused the nara. */
+  needsInvitation?(): boolean;
+  /** Connects to such a server again, with a village's code or the wish to be erased. */
+  knock?(request: { readonly link: string } | { readonly erases: true }): void;
   /** Calls `listener` when the server reports new mail, a pat, or a change of the nara's closed village. */
   onMail(listener: () => void): () => void;
   /** Calls `listener` when the server reports that naras have been deleted, blocked or unblocked. */

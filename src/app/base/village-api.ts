@@ -35,7 +35,7 @@ const villageSchema = v.object({
   name: v.string(),
   /** Whether the village is a whole server, which has no other. */
   isPrivate: v.boolean(),
-  /** Keepers first, and then by the day of joining. On a large private server, only the first. */
+  /** Keepers first, and then by the day of joining. On a large private server, only keepers and the newest. */
   members: v.array(memberSchema),
   memberCount: v.number(),
   pinned: v.nullable(pinnedSchema),

@@ -48,15 +48,19 @@ export interface EventFilesDeps {
 
 /** Returns the API of the service. */
 export function createEventFiles(
-  nara: EventFilesDeps,
+  nara: EventFilesDeps & Partial<Pick<ServiceContext, "mesh">>,
   clock: Pick<Clock, "yieldToEventLoop">,
   isGuest: boolean,
 ) {
   const { me, ledger, keyring } = nara;
   let isStopped = false;
 
-  const exportEvents = async () => {
-    const all = exportableEvents(ledger).map((event) => withKnownId(event, keyring.idOf));
+  /** @param isForRestart the nara may resume in another village, so a closed one's events are left out */
+  const exportEvents = async (isForRestart?: boolean) => {
+    const isSecret = isForRestart && nara.mesh?.isVillageClosed();
+    const all = (isSecret ? [] : exportableEvents(ledger)).map((event) =>
+      withKnownId(event, keyring.idOf),
+    );
     const events = isGuest ? eventsAboutItself(me.name, all) : all;
     const chunks: string[] = [];
     for (let from = 0; from < events.length; from += eventsPerChunk) {
@@ -81,7 +85,12 @@ export function createEventFiles(
       isStopped = true;
     },
     commands: {
-      exportEvents: command({ takes: [], sends: false, onlyReads: true, run: exportEvents }),
+      exportEvents: command({
+        takes: [v.optional(v.boolean())],
+        sends: false,
+        onlyReads: true,
+        run: exportEvents,
+      }),
       /**
        * Also accepts files from the reference implementation's backup tool. If the import fails
        * midway, the events so far remain in the ledger.

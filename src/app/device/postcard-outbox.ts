@@ -21,6 +21,7 @@ import { builtInService } from "../../nara/runtime/service.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
 import { type PostcardError, postcardsService } from "../../nara/services/postcards/postcards.ts";
 import type { KeyValueStore } from "../base/app-ports.ts";
+import { closedVillageService } from "../services/closed-village.ts";
 import { deviceSyncService } from "../services/user-data/device-sync.ts";
 import { userDataService } from "../user-data/user-data.ts";
 import { openHandedOverPostcards, outboxKey, storedOutbox } from "./stored-postcards.ts";
@@ -53,8 +54,13 @@ const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
 export const outboxService = (values: KeyValueStore, canReachPeers: () => Promise<boolean>) =>
   builtInService({
     name: "outbox",
-    needs: { postcards: postcardsService, userData: userDataService, sync: deviceSyncService },
-    setup(nara, { postcards, userData, sync }) {
+    needs: {
+      postcards: postcardsService,
+      userData: userDataService,
+      sync: deviceSyncService,
+      village: closedVillageService,
+    },
+    setup(nara, { postcards, userData, sync, village }) {
       const { clock, settings } = nara;
       const handedOver = openHandedOverPostcards(userData, sync);
       let queue: readonly QueuedPostcard[] = [];
@@ -203,8 +209,16 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         if ((await loaded).ok) await task.run();
       };
 
+      /** What was written for a closed village must not be sent in another without the user's say. */
+      const holdBack = async (): Promise<void> => {
+        await Promise.all([loaded, userData.load()]);
+        if (!village.hasOtherHome()) return;
+        store(listAll().map((card) => ({ ...card, state: "failed" })));
+      };
+
       postcards.onChange(followJourneys);
       nara.plaza.onOpen(() => {
+        if (plazaOpenedAtMs === 0) void holdBack();
         plazaOpenedAtMs = clock.monotonicMs();
       });
 

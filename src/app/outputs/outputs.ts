@@ -6,7 +6,7 @@
 import type { CommandsOf, ResultsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import type { ProtocolService } from "../../nara/services/service-list.ts";
 import { admitActivity, mentionEach } from "../activity/shown-activity.ts";
-import { admitCarriedCard, admitKeptCard, admitOwnCard } from "../activity/shown-postcards.ts";
+import { admitCarriedCard, admitOwnCard } from "../activity/shown-postcards.ts";
 import type { eventFilesService } from "../device/event-files.ts";
 import type { ownNameService } from "../device/own-name.ts";
 import type { pageCacheService } from "../device/page-cache.ts";
@@ -29,6 +29,7 @@ import type { NaraView, NaraViewDelta } from "../view/view-parts.ts";
 import { admitCheckpoint } from "./beliefs.ts";
 import { admitClosedVillage } from "./closed-village.ts";
 import { admitFriends } from "./friends.ts";
+import { admitKeptCard } from "./kept-postcards.ts";
 import { admitNamed, admitNeighbour, dreamRules, hatRules } from "./naras.ts";
 
 /** The services that exist only in a browser, because they use its files or its database. */

@@ -10,7 +10,6 @@ import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
 import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
-import { privateReason } from "../../tunnel/handshake.ts";
 import { appPorts } from "../base/app-ports.ts";
 import type { ApiError } from "../base/server-api.ts";
 import {
@@ -129,11 +128,11 @@ export const closedVillageService = builtInService({
       return result;
     };
 
-    const needsInvitation = (): boolean => mesh.unreachableReason() === privateReason;
+    const needsInvitation = (): boolean => server.needsInvitation?.() === true;
 
     /** A request waits a few seconds for the connection that the link has opened. */
     const inspect = async (code: string) => {
-      if (needsInvitation()) server.knock?.(code);
+      if (needsInvitation()) server.knock?.({ link: code });
       const response = await server.request("village.inspect", { code });
       if (response.ok && response.value !== null) return ok(response.value);
       return err({ code: response.ok || needsInvitation() ? "dead-link" : "village-unavailable" });
@@ -149,8 +148,22 @@ export const closedVillageService = builtInService({
     post.onWithdrawn((id) => current?.pinned?.id === id && void manage({ type: "unpin" }));
     userData.watch(readPins, nara.viewChanged);
 
+    // Without a welcome, the plaza falls back to the first village, where a member must not appear.
+    const welcomed = new Promise<void>((resolve) => {
+      mesh.onChange(() => mesh.address() !== undefined && resolve());
+    });
+    nara.plaza.beforeOpen(async () => {
+      if (mesh.address() !== undefined) return true;
+      await userData.load();
+      if (userData.get(homes, "last")) await welcomed;
+      return true;
+    });
+
     let subscriptions: readonly Cancel[] = [];
     return {
+      /** Returns whether this device last knew the nara in a closed village that is not its present one. */
+      hasOtherHome: (home = userData.get(homes, "last")): boolean =>
+        home !== undefined && !(mesh.isVillageClosed() && mesh.village() === home.number),
       start() {
         subscriptions = [
           server.onStateChange(() => void task.run()),
@@ -166,7 +179,7 @@ export const closedVillageService = builtInService({
       },
       views: {
         closedVillage: (): ClosedVillageView => ({
-          current,
+          current: needsInvitation() ? null : current,
           isInOpenVillage: mesh.unreachableReason() === undefined && !mesh.isVillageClosed(),
           isPinnedUnread: !!current?.pinned && current.pinned.id !== userData.get(readPins, "last"),
           lost: userData.get(homes, "last") ? lost : null,

@@ -33,10 +33,6 @@ export type ServicePayload = ValueOf<typeof payload>;
 export const postKinds = { card: "nara:postcard", stamp: "nara:stamp" } as const;
 export const isPostKind = (kind: string): boolean =>
   kind === postKinds.card || kind === postKinds.stamp;
-export const postTtlMs = 7 * 86_400_000;
-/** How many of each a key can hold. */
-export const slotCounts = { cards: 3, stamps: 60 };
-
 /** The maximum of {@link sizeOfData} for a custom service. */
 export const maxDataBytes = 2048;
 export const maxDataBytesOf = (kind: string): number =>

@@ -9,9 +9,10 @@ import { createDropCounters, type DropCounters, type DropReason } from "../base/
 import { createListeners, type ErrorLog, type Listeners } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
+import { postTtlMs } from "../base/post-limits.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { villageRulesOf } from "../base/village-kinds.ts";
-import { isPostKind, postTtlMs } from "../events/service-event.ts";
+import { isPostKind } from "../events/service-event.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger, trimInSteps } from "../ledger/ledger.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../life/evidence.ts";

@@ -2,8 +2,8 @@
 
 import { err, ok } from "../../nara/base/result.ts";
 import { addressOf } from "../../shared/addresses.ts";
+import { encodeVillageCode } from "../../shared/village-code.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { encodeVillageCode } from "../../tunnel/village-code.ts";
 import { newSecret, openClosedVillages } from "../store/closed-villages.ts";
 import { openNameRows } from "../store/name-rows.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";

@@ -25,13 +25,13 @@ import { isValidPeerName } from "../../nara/identity/names.ts";
 import { postcard } from "../../nara/mesh/wire/protocol.ts";
 import { isSignedBy } from "../../nara/services/postcards/signature-chain.ts";
 import type { NameRegistry } from "../../relay/base/name-registry.ts";
+import type { Door } from "../access/door.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { wereErasedTogether } from "../erasure/tombstones.ts";
 import { growthOf } from "../store/capacity.ts";
 import { encodeJson, type Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import type { Door } from "../villages/door.ts";
 import { type ApiHandlers, toWriteResponse } from "./handler.ts";
 
 export interface AbuseReportDeps

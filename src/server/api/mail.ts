@@ -27,6 +27,7 @@ import { err, ok } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import type { Blocklist } from "../../relay/admission/blocklist.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
+import type { Door } from "../access/door.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";
@@ -41,7 +42,6 @@ import {
   type WriteResult,
 } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import type { Door } from "../villages/door.ts";
 import {
   type ApiCaller,
   type ApiHandlers,

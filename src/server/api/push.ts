@@ -131,7 +131,13 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
   };
 
   const deliver = async (mail: PushDelivery["mail"], endpoint: string): Promise<void> => {
-    const id = sha256Hex(JSON.stringify([mail.to.key, mail.from.key, endpoint]));
+    const id = sha256Hex(
+      JSON.stringify([
+        mail.to.key,
+        mail.notice === "pinned" ? mail.notice : mail.from.key,
+        endpoint,
+      ]),
+    );
     const running = deliveries.get(id);
     if (running !== undefined) {
       running.mail = mail;

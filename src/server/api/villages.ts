@@ -7,6 +7,7 @@ import type {
   VillageOutcome,
   villageMethods,
 } from "../../app/base/village-api.ts";
+import { maxMembers, type VillageRefusal } from "../../app/base/village-api.ts";
 import { toWholeDay } from "../../app/gate/days.ts";
 import { appearanceIn } from "../../nara/base/appearance.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -15,21 +16,22 @@ import { err, ok } from "../../nara/base/result.ts";
 import { cleanNickname, cleanText, cutText, postcardLimit } from "../../nara/codec/written-text.ts";
 import { decodeSyncEvent } from "../../nara/events/sync-event.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
-import { encodeVillageCode, parseVillageCode } from "../../tunnel/village-code.ts";
+import { encodeVillageCode, parseVillageCode } from "../../shared/village-code.ts";
+import type { Membership, MembershipDeps } from "../access/membership.ts";
 import { limits } from "../base/limits.ts";
 import { type Member, newSecret } from "../store/closed-villages.ts";
 import { emptyRow } from "../store/name-row.ts";
 import { decodeEntry } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import type { VillageAssignments } from "../villages/assignments.ts";
-import type { Membership, MembershipDeps } from "../villages/membership.ts";
 import { abuseReportSchema, verifyEvent } from "./abuse-reports.ts";
 import type { ApiCaller, ApiHandlers } from "./handler.ts";
 import type { UnseenMail } from "./mail.ts";
 
 export interface VillageHandlersDeps extends MembershipDeps {
   readonly membership: Membership;
-  readonly assignments: Pick<VillageAssignments, "findOpenVillage">;
+  readonly assignments: {
+    findOpenVillage(near: string | undefined): Promise<number | VillageRefusal>;
+  };
   readonly capabilities: Capabilities;
   readonly crypto: Pick<Crypto, "verify">;
   /** Undefined if push notifications are disabled. */
@@ -47,21 +49,22 @@ export function createVillageHandlers(
 
   const describeMembers = async (village: number) => {
     const all = await closedVillages.listMembers(village);
-    const listed = all
-      .slice(0, maxListedMembers)
-      .map(async ({ key, name, joinedAtMs, isKeeper }) => {
-        const row = await rows.read(name);
-        const { nickname = "", appearance } = row.key === key ? row : emptyRow;
-        const day = { joinedAtMs: toWholeDay(joinedAtMs) };
-        return {
-          key,
-          name,
-          nickname,
-          appearance: appearance && appearanceIn(appearance),
-          isKeeper,
-          ...day,
-        };
-      });
+    // Of a crowd, a keeper most needs the newest.
+    const keepers = all.filter(({ isKeeper }) => isKeeper).slice(0, maxMembers);
+    const others = all.filter(({ isKeeper }) => !isKeeper).slice(keepers.length - maxListedMembers);
+    const listed = [...keepers, ...others].map(async ({ key, name, joinedAtMs, isKeeper }) => {
+      const row = await rows.read(name);
+      const { nickname = "", appearance } = row.key === key ? row : emptyRow;
+      const day = { joinedAtMs: toWholeDay(joinedAtMs) };
+      return {
+        key,
+        name,
+        nickname,
+        appearance: appearance && appearanceIn(appearance),
+        isKeeper,
+        ...day,
+      };
+    });
     return { members: await Promise.all(listed), memberCount: all.length };
   };
   /** After a change, every member that is awake asks at once. */
@@ -115,17 +118,9 @@ export function createVillageHandlers(
     const pinned = { id, from: { name: from.name, key: from.key }, message, atMs: msOf(tsNs) };
     await closedVillages.update(caller.village, () => ({ pinned }));
     const { name, key, mayRequest } = caller;
-    const notifyAll = async (): Promise<void> => {
-      for (const to of members.filter((member) => member.key !== key))
-        await deps.notify?.({
-          to,
-          from: { name, key },
-          notice: "pinned",
-          mayRequest,
-          isFocused: async () => false,
-        });
-    };
-    caller.waitUntil(notifyAll());
+    const notice = { from: { name, key }, notice: "pinned", mayRequest } as const;
+    const others = members.filter((member) => member.key !== key);
+    caller.waitUntil(Promise.all(others.map((to) => deps.notify?.({ ...notice, to }))));
     return "done";
   };
 

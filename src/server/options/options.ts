@@ -48,6 +48,8 @@ interface DerivedOptions {
   readonly villageSize: number | undefined;
   /** Whether the operator has chosen the village size, so that plugins must not change it. */
   readonly isVillageSizeExplicit: boolean;
+  /** Whether `--private` is given at all. Merely omitting it must not open a private server. */
+  readonly isPrivacyExplicit: boolean;
   /** Undefined if the server stores nothing on its local disk. */
   readonly dataDir: string | undefined;
   /** The file of `--souls`, whose souls override the stored ones. Undefined in a cluster. */
@@ -167,6 +169,7 @@ function optionsFrom(given: GivenOptions, values: Values & RelayOptions): Option
     // Villages require the built-in broker, because this server cannot partition an external
     // broker.
     villageSize: values.plaza.length === 0 ? values.villageSize : undefined,
+    isPrivacyExplicit: given.has("private"),
     isVillageSizeExplicit: given.has("village-size"),
     residents: souls !== undefined && !given.has("residents") ? undefined : values.residents,
     preferences: {

@@ -37,7 +37,7 @@ const villageSchema = v.object({
   token: v.string(),
   /** The secret of a link that makes its first user a keeper. Only the operator can create one. */
   keeperToken: v.optional(v.string()),
-  /** The HMAC key of the members' passes (villages/door.ts). */
+  /** The HMAC key of the members' passes (access/door.ts). */
   passKey: v.string(),
   pinned: v.nullable(pinnedSchema),
   /** Changing it renews the entry's TTL. */

@@ -9,12 +9,12 @@ import {
   storeFailureReason,
   type VillagePreference,
 } from "../../tunnel/handshake.ts";
+import type { Door } from "../access/door.ts";
 import { limits } from "../base/limits.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { house } from "../store/name-row.ts";
 import type { NameRows } from "../store/name-rows.ts";
 import type { WriteResult } from "../store/store.ts";
-import type { Door } from "./door.ts";
 import { villageNumbered } from "./village-id.ts";
 import type { Seat, Villages } from "./villages.ts";
 
@@ -69,8 +69,15 @@ export function createVillageAssignments({
       : undefined;
   };
 
-  const storeAssignment = async (name: string, village: number): Promise<WriteResult> => {
-    const row = await rows.update(name, (current, nowMs) => house(current, village, nowMs));
+  /** @param isRenewal leaves the row alone if the nara has moved in the meantime */
+  const storeAssignment = async (
+    name: string,
+    village: number,
+    isRenewal = false,
+  ): Promise<WriteResult> => {
+    const row = await rows.update(name, (current, nowMs) =>
+      isRenewal && current.village !== village ? current : house(current, village, nowMs),
+    );
     return typeof row === "string" ? row : "stored";
   };
 
@@ -138,7 +145,7 @@ export function createVillageAssignments({
         door.isClosed(village) ||
         (await assignedVillageOf(name).catch(ignoreStoreError));
       if (!seat.ok || !isStored) return seat;
-      const stored = storeAssignment(name, village);
+      const stored = storeAssignment(name, village, assigned !== undefined);
       // Wait for the write only if the assignment is new. Otherwise it merely renews the term, which
       // must not slow down a mass reconnect.
       if (assigned !== undefined || (await stored) !== "failed") return seat;

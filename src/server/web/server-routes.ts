@@ -11,12 +11,12 @@ import type { AccessError, RequestRules } from "../../relay/admission/host-and-o
 import type { WebRoutes } from "../../relay/web/web-routes.ts";
 import { pathOf, type WebServerDeps } from "../../relay/web/web-server.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
+import type { Door } from "../access/door.ts";
 import type { Removals } from "../access/removals.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { RecentGuests } from "../residents/recent-guests.ts";
 import type { Store } from "../store/store.ts";
-import type { Door } from "../villages/door.ts";
 import { ofWebsite, type VillageId, villageNumbered } from "../villages/village-id.ts";
 import type { Villages } from "../villages/villages.ts";
 import { createCards } from "./cards.ts";

@@ -153,7 +153,7 @@ function setUpUpdates(page: PageContext): void {
     setFailing,
     exportLedger: async () => {
       if (!isRunning()) return undefined;
-      const exported = await client.request("exportEvents", []);
+      const exported = await client.request("exportEvents", [true]);
       return exported.ok ? exported.value.dump : undefined;
     },
   });

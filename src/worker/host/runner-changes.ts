@@ -259,7 +259,9 @@ export async function copyOf({
   villageVisit,
 }: Running): Promise<Result<NaraCopy, CommandError>> {
   const life = nara.life();
-  const exported = villageVisit ? ok({ dump: villageVisit.memories }) : await nara.exportEvents();
+  const exported = villageVisit
+    ? ok({ dump: villageVisit.memories })
+    : await nara.exportEvents(true);
   return exported.ok ? ok({ naraId: identity.id, life, memories: exported.value.dump }) : exported;
 }
 

@@ -40,7 +40,8 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { ResultsOf } from "../../nara/runtime/service-api.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
-import { parseVillageCode } from "../../tunnel/village-code.ts";
+import { parseVillageCode } from "../../shared/village-code.ts";
+import { handshakeTimeoutMs } from "../../tunnel/handshake.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 import { keepUnreadableValues } from "../storage/unreadable-values.ts";
@@ -156,6 +157,17 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       };
       const { server = noServer } = connection;
       const erase: HostedNara["erase"] = async () => {
+        if (server.needsInvitation?.()) {
+          const erased = new Promise<void>((resolve) =>
+            connection.mesh.onChange(() => connection.mesh.isErased() && resolve()),
+          );
+          server.knock?.({ erases: true });
+          await Promise.all([
+            nara.stopWithoutChau(),
+            waitAtMost(shared.clock, handshakeTimeoutMs, erased),
+          ]);
+          return connection.mesh.isErased() ? ok(undefined) : err("unavailable");
+        }
         if (!(await nara.runtime.apiOf(deviceSyncService).isCleared()))
           return nara.stopWithoutChau().then(() => err("unavailable"));
         // Say chau first, because the server's broker drops all messages from an erased nara.

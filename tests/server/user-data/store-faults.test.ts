@@ -13,6 +13,8 @@ import { type ApiMethod, type ApiParams, isUnreadable } from "../../../src/app/b
 import { err, ok, type Result } from "../../../src/nara/base/result.ts";
 import { utf8 } from "../../../src/nara/codec/utf8.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
+import { createDoor } from "../../../src/server/access/door.ts";
+import { createMembership } from "../../../src/server/access/membership.ts";
 import { executeCommand } from "../../../src/server/admin/cli.ts";
 import { type AdminCommandName, parseCommandLine } from "../../../src/server/admin/command-line.ts";
 import { openPushNotifier } from "../../../src/server/api/push.ts";
@@ -30,12 +32,10 @@ import { openNameRows } from "../../../src/server/store/name-rows.ts";
 import type { Store } from "../../../src/server/store/store.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../../src/server/testing/memory-server.ts";
-import { createDoor } from "../../../src/server/villages/door.ts";
-import { createMembership } from "../../../src/server/villages/membership.ts";
 import { openPatCounter } from "../../../src/server/web/embed-routes.ts";
 import { allCapabilities } from "../../../src/shared/capabilities.ts";
+import { encodeVillageCode } from "../../../src/shared/village-code.ts";
 import { createVirtualClock } from "../../../src/simulation/virtual-clock.ts";
-import { encodeVillageCode } from "../../../src/tunnel/village-code.ts";
 import { contentOf, forEachFault, outage, withFaults } from "../../support/faulty-store.ts";
 import { storeAppearance } from "../../support/name-rows.ts";
 import {

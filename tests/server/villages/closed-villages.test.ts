@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createNara } from "../../../src/library/node.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { parseOptions } from "../../../src/server/options/options.ts";
-import { parseVillageCode } from "../../../src/tunnel/village-code.ts";
+import { parseVillageCode } from "../../../src/shared/village-code.ts";
 import { admin } from "../support/admin.ts";
 import { foldersForFile } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";
@@ -132,6 +132,14 @@ test("a private server keeps its users, and gives an outsider no name, plaza or 
   const code = parseVillageCode(await admin("keeper-link", ...data))!.code;
   expect(await unwrap(ana.server.request("village.join", { code }))).toBe("done");
   await until(async () => (await unwrap(ana.server.request("village.read", {}))).village?.code);
+
+  await unwrap(ana.server.request("village.manage", { type: "remove", key: keyOf("keeper") }));
+  const leaving = { villagePreference: { village: 0, near: "", erases: true } };
+  expect((await relay.handshake("keeper", leaving)).outcome).toContain("erased");
+  await bot.stop();
+  await relay.stop();
+  await expect(start(...data)).rejects.toThrow("this server is private");
+  await (await start(...data, "--private=off")).join("mallory", anywhere);
 });
 
 test.for([

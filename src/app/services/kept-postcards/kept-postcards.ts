@@ -3,11 +3,12 @@
 import * as v from "valibot";
 import { createListeners } from "../../../nara/base/listeners.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { postTtlMs, slotCounts } from "../../../nara/base/post-limits.ts";
 import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { cleanText, cutText, postcardLimit } from "../../../nara/codec/written-text.ts";
 import { type Stamp, stamps } from "../../../nara/events/gestures.ts";
-import { isPostKind, postTtlMs, slotCounts } from "../../../nara/events/service-event.ts";
+import { isPostKind } from "../../../nara/events/service-event.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { Postcard } from "../../../nara/mesh/wire/protocol.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";

@@ -8,9 +8,10 @@
  * 3. Each event expires after `postTtlMs`. A withdrawal is newer than its card, and so outlasts it.
  */
 
+import { slotCounts } from "../../../nara/base/post-limits.ts";
 import { safeInt, struct, text } from "../../../nara/codec/go-types.ts";
 import { hashId } from "../../../nara/codec/hash-id.ts";
-import { postKinds, slotCounts } from "../../../nara/events/service-event.ts";
+import { postKinds } from "../../../nara/events/service-event.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { type ServiceEvent, storedEvent } from "../../../nara/runtime/stored-event.ts";

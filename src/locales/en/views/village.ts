@@ -47,12 +47,19 @@ export const closedVillage = {
   aboutClosing: "Everybody moves to an open village. The postcards are gone, and so is the link.",
   confirmClosing: "I understand that this can't be undone",
   askTitle: "This site is private",
-  ask: "You need an invitation. Ask somebody who lives here for the link.",
+  ask: "You need an invitation. Ask this site's keeper for the link.",
   pin: "Pin",
   unpin: "Unpin",
   toKeepers: "Send to my village's keepers instead",
   keepersSee: "The keepers will see this, who wrote it, and that you reported it.",
   moveToFriend: "Move to their village",
-  livesElsewhere: "They live in another village. You can write letters wherever you live.",
+  livesElsewhere:
+    "They live in another village: theirs is closed or full, or your nara already had a home. Letters work between villages.",
+  needsLinkAgain: "Your village admits only this nara. Another one needs a link from a keeper.",
+  onlyKeeper: "You're your village's only keeper, so its members need another one first.",
+  closesIt: "You're its only member, so that closes it.",
+  notAdmitted:
+    "This link makes a friend, but doesn't let anybody into your village. For that, they need a keeper's link.",
+  aboutKeepers: "Keepers can do all that you can, also remove you.",
   decideFirst: "Decide about your village",
 };

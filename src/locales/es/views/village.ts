@@ -47,12 +47,19 @@ export const closedVillage: typeof english.closedVillage = {
     "Todos se mudan a una aldea abierta. Las postales desaparecen, y el enlace también.",
   confirmClosing: "Entiendo que no se puede deshacer",
   askTitle: "Este sitio es privado",
-  ask: "Necesitas una invitación. Pide el enlace a alguien que viva aquí.",
+  ask: "Necesitas una invitación. Pide el enlace al guardián de este sitio.",
   pin: "Fijar",
   unpin: "Dejar de fijar",
   toKeepers: "Mejor enviarlo a los guardianes de mi aldea",
   keepersSee: "Los guardianes verán esto, quién lo escribió y que tú lo denunciaste.",
   moveToFriend: "Mudarme a su aldea",
-  livesElsewhere: "Vive en otra aldea. Pueden escribirse cartas vivan donde vivan.",
+  livesElsewhere:
+    "Vive en otra aldea: la suya está cerrada o llena, o tu nara ya tenía casa. Las cartas llegan de una aldea a otra.",
+  needsLinkAgain: "Tu aldea solo admite a este nara. Otro necesitará el enlace de un guardián.",
+  onlyKeeper: "Solo tú cuidas tu aldea, así que antes hace falta otro guardián.",
+  closesIt: "Eres su único miembro, así que se cerrará.",
+  notAdmitted:
+    "Este enlace crea una amistad, pero no deja entrar a nadie en tu aldea. Para eso hace falta el enlace de un guardián.",
+  aboutKeepers: "Los guardianes pueden hacer lo mismo que tú, incluso expulsarte.",
   decideFirst: "Decide qué pasa con tu aldea",
 };

@@ -104,6 +104,9 @@ export const Invite = () => {
         {client.offers("mailboxes") && texts.introduction}
         {client.lacks("mailboxes") && texts.bothOnline}
       </p>
+      <Show when={view.closedVillage.current}>
+        <p class="notice">{useViewTexts("closedVillage").notAdmitted}</p>
+      </Show>
       <Show when={view.friends.isFull && links().length > 0}>
         <p class="notice">{texts.noRoom(maxFriends)}</p>
       </Show>
@@ -279,9 +282,9 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
    * invitation has been withdrawn.
    */
   const canAccept = (): boolean => isConnected(client.view);
-  const livesElsewhere = ({ clout, neighbours } = client.view): boolean =>
+  const livesElsewhere = ({ mesh, neighbours } = client.view): boolean =>
     client.offers("residents") &&
-    clout?.isCurrent === true &&
+    mesh.lastRecovery !== null &&
     !neighbours.some(({ publicKey }) => publicKey === props.invitation.from.key);
   let isOpen = true;
   onCleanup(() => {

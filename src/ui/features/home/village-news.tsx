@@ -1,32 +1,10 @@
 /** What a member must not miss: the pinned postcard, and the loss of the village. */
 
-import { type ParentProps, Show } from "solid-js";
-import type { ClosedVillage } from "../../../app/base/village-api.ts";
-import { NaraName } from "../../components/nara-name.tsx";
+import { Show } from "solid-js";
+import { PinnedPostcard } from "../../components/pinned-postcard.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
-
-/** @param props.children the buttons */
-export const PinnedPostcard = (
-  props: ParentProps<{ readonly card: NonNullable<ClosedVillage["pinned"]> }>,
-) => {
-  const { now } = usePage();
-  const { pinned } = useTexts("villageNews");
-  const { timeAgo } = useTexts("common");
-  return (
-    <section class="notice pinned-postcard" aria-label={pinned}>
-      <p class="help">
-        <b>{pinned}</b> · <NaraName name={props.card.from.name} /> ·{" "}
-        {timeAgo(now(), Math.min(now(), props.card.atMs))}
-      </p>
-      <p class="pinned-message" dir="auto" translate="no">
-        {props.card.message}
-      </p>
-      {props.children}
-    </section>
-  );
-};
 
 export const VillageNews = () => {
   const { client } = usePage();

@@ -2,19 +2,19 @@
 
 import { createEffect, createMemo, createSignal, For, on, onCleanup, Show } from "solid-js";
 import type { KeptPostcard } from "../../../app/services/kept-postcards/kept-postcards.ts";
-import { postTtlMs } from "../../../nara/events/service-event.ts";
+import { postTtlMs } from "../../../nara/base/post-limits.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback, Feedback } from "../../components/feedback.tsx";
 import { PageSection } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { PinnedPostcard } from "../../components/pinned-postcard.tsx";
 import { useIsPageInSight } from "../../contacts/read-marks.ts";
 import { listUnreadPostcards } from "../../contacts/unread-postcards.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
-import { PinnedPostcard } from "../home/village-news.tsx";
 import { createFold, FoldedText } from "../moderation/fold.tsx";
 import { FlagLink } from "../moderation/report-links.tsx";
 import { StampChoice } from "./postcard.tsx";

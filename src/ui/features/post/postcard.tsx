@@ -12,9 +12,9 @@ import type {
   CompletedPostcard,
   PostcardHop,
 } from "../../../app/view/view.ts";
+import { slotCounts } from "../../../nara/base/post-limits.ts";
 import { cutText } from "../../../nara/codec/written-text.ts";
 import type { Stamp } from "../../../nara/events/gestures.ts";
-import { slotCounts } from "../../../nara/events/service-event.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";

@@ -21,8 +21,8 @@ import { useViewTexts } from "../../context/view-texts.ts";
 import { ShownCode } from "../devices/codes.tsx";
 import { createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
-import { isLastKeeper, LastKeeperNotice } from "../village/members.tsx";
 import { erasureScope, useErasureText } from "./erasure-text.ts";
+import { isLastKeeper, MembershipNotice } from "./membership-notice.tsx";
 import { ReplacedNarasWarning } from "./replaced-naras.tsx";
 
 type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unknown";
@@ -129,7 +129,7 @@ export const DeleteNara = () => {
   return (
     <>
       <p>{describeErasure(name())}</p>
-      <LastKeeperNotice />
+      <MembershipNotice />
       <ReplacedNarasWarning text={texts.alsoReplaced} />
       <Show when={scope() === "everywhere"}>
         <p class="notice">{texts.final}</p>

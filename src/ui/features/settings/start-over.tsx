@@ -11,6 +11,7 @@ import { useViewTexts } from "../../context/view-texts.ts";
 import { useViews } from "../../navigation/navigation.tsx";
 import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { erasureScope, useErasureText } from "./erasure-text.ts";
+import { isLastKeeper, MembershipNotice } from "./membership-notice.tsx";
 import { nameError } from "./settings-input.ts";
 
 /**
@@ -87,10 +88,11 @@ export const StartOver = () => {
               </p>
             </Show>
             <NoteLossWarning />
+            <MembershipNotice />
             <button
               type="button"
               class="danger"
-              disabled={feedback.busy() || after().same}
+              disabled={feedback.busy() || after().same || isLastKeeper(client.view)}
               onClick={startOver}
             >
               {texts.startOverAs(after().name)}

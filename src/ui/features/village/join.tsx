@@ -60,7 +60,7 @@ const Inspected = (props: { readonly code: string }) => {
             <div class="inviter">
               <Creature appearance={view.me} mood="happy" />
               <h3 translate="no" dir="auto">
-                {village().name}
+                {village().name || location.host}
               </h3>
             </div>
             <Show
@@ -84,16 +84,29 @@ const Inspected = (props: { readonly code: string }) => {
               >
                 {texts.move}
               </button>
-              <p class="help">
-                {view.closedVillage.current?.name && texts.leaves(view.closedVillage.current.name)}{" "}
-                {texts.whatMoves}
-              </p>
+              <WhatMoves />
               <Feedback feedback={feedback} />
             </Show>
           </>
         )}
       </Match>
     </Switch>
+  );
+};
+
+/** Says what a move keeps, and what it ends. */
+export const WhatMoves = () => {
+  const { view } = usePage().client;
+  const texts = useViewTexts("closedVillage");
+  return (
+    <p class="help">
+      <Show when={view.closedVillage.current}>
+        {(home) =>
+          `${texts.leaves(home().name)} ${home().memberCount === 1 ? texts.closesIt : ""} `
+        }
+      </Show>
+      {texts.whatMoves}
+    </p>
   );
 };
 
@@ -122,7 +135,7 @@ export const MoveToFriend = (props: { readonly name: string }) => {
   return (
     <div class="group">
       <Fold title={texts.moveToFriend}>
-        <p>{texts.whatMoves}</p>
+        <WhatMoves />
         <p class="buttons">
           <button
             type="button"

@@ -2,7 +2,6 @@
 
 import { createMemo, createSignal, For, Show } from "solid-js";
 import type { ClosedVillage } from "../../../app/base/village-api.ts";
-import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { ShownName } from "../../../shared/display-name.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Fold } from "../../components/controls.tsx";
@@ -12,7 +11,6 @@ import { hiddenWords, KeeperMark } from "../../components/nara-name.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViewTexts } from "../../context/view-texts.ts";
-import { Link } from "../../navigation/navigation.tsx";
 
 type Member = ClosedVillage["members"][number];
 
@@ -108,7 +106,9 @@ const MemberRow = (props: {
             >
               {texts.remove}
             </button>
-            <small>{texts.aboutRemoving}</small>
+            <small>
+              {texts.aboutKeepers} {texts.aboutRemoving}
+            </small>
           </div>
         </Show>
       </Show>
@@ -164,20 +164,3 @@ export const Reports = (props: Pick<ClosedVillage, "reports">) => {
     </Show>
   );
 };
-
-/** Returns whether other members would be left without a keeper if the user's nara were gone. */
-export const isLastKeeper = ({ closedVillage: { current } }: NaraView): boolean =>
-  !!current?.code &&
-  current.memberCount > 1 &&
-  current.members.filter(({ isKeeper }) => isKeeper).length === 1;
-
-export const LastKeeperNotice = () => (
-  <Show when={isLastKeeper(usePage().client.view)}>
-    <p class="notice">
-      {useTexts("errors")["last-keeper"]}{" "}
-      <Link view="village" class="link">
-        {useViewTexts("closedVillage").decideFirst}
-      </Link>
-    </p>
-  </Show>
-);

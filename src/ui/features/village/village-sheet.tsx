@@ -15,6 +15,7 @@ import { useViewTexts } from "../../context/view-texts.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
 import { linkTo } from "../../navigation/page-address.ts";
 import { isOnLoopback, LoopbackNotice, QrCode } from "../devices/codes.tsx";
+import { WhatMoves } from "./join.tsx";
 import { Members, Reports } from "./members.tsx";
 import "./village.css";
 
@@ -90,13 +91,16 @@ const OwnVillage = (props: { readonly village: ClosedVillage }) => {
   const isKeeper = (): boolean => props.village.code !== null;
   return (
     <>
+      <Show when={isKeeper() && props.village.name === ""}>
+        <NameForm action={texts.rename} current="" />
+      </Show>
       <Show when={props.village.code}>
         {(code) => <VillageLink code={code()} name={props.village.name} />}
       </Show>
       <Reports reports={props.village.reports} />
       <Members village={props.village} />
       <div class="group">
-        <Show when={isKeeper()}>
+        <Show when={isKeeper() && props.village.name !== ""}>
           <Fold title={texts.rename}>
             <NameForm action={texts.rename} current={props.village.name} />
           </Fold>
@@ -124,7 +128,7 @@ const VillageLink = (props: { readonly code: string; readonly name: string }) =>
     feedback.sendCommand("manageVillage", [{ type: "replace-link" }], () => texts.replaced);
   return (
     <>
-      <ShareLink class="primary" url={link()} text={texts.message(props.name)}>
+      <ShareLink class="primary" url={link()} text={texts.message(props.name || location.host)}>
         {texts.share}
       </ShareLink>
       <Show when={!isOnLoopback()} fallback={<LoopbackNotice />}>
@@ -153,9 +157,8 @@ const Leave = () => {
   const feedback = createFeedback();
   return (
     <>
-      <p>
-        {texts.aboutLeaving} {texts.whatMoves}
-      </p>
+      <p>{texts.aboutLeaving}</p>
+      <WhatMoves />
       <p class="buttons">
         <button
           type="button"

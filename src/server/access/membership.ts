@@ -3,9 +3,8 @@
 import { randomInt } from "node:crypto";
 import { maxMembers, type VillageOutcome } from "../../app/base/village-api.ts";
 import { closedNumbers, kindOfNumber } from "../../nara/base/village-kinds.ts";
+import { parseVillageCode } from "../../shared/village-code.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { parseVillageCode } from "../../tunnel/village-code.ts";
-import type { VerifiedNara } from "../api/handler.ts";
 import { limits } from "../base/limits.ts";
 import type { DailyQuota } from "../store/capacity.ts";
 import { type ClosedVillages, isSameSecret, newSecret } from "../store/closed-villages.ts";
@@ -23,7 +22,9 @@ export interface MembershipDeps {
 }
 
 /** A nara, and the village in which it lives, if any. */
-export interface Mover extends VerifiedNara {
+export interface Mover {
+  readonly name: string;
+  readonly key: string;
   readonly village: number | undefined;
   readonly quota: DailyQuota;
 }
@@ -90,7 +91,8 @@ export function createMembership({ store, rows, closedVillages, door }: Membersh
   const enter = async (mover: Mover, code: string): Promise<VillageOutcome> => {
     const { number, isKeeper = false } = (await open(code)) ?? {};
     if (number === undefined) return "dead-link";
-    if ((await closedVillages.readMember(number, mover.key)) === undefined) {
+    const isNew = (await closedVillages.readMember(number, mover.key)) === undefined;
+    if (isNew) {
       const isFull = !door.isPrivate && (await closedVillages.countMembers(number)) >= maxMembers;
       if ((isFull && !isKeeper) || !(await addMember(mover, number, false))) return "village-full";
       if ((await open(code)) === undefined) {
@@ -102,7 +104,7 @@ export function createMembership({ store, rows, closedVillages, door }: Membersh
       await closedVillages.update(number, () => ({ keeperToken: undefined }));
       await closedVillages.updateMember(number, mover.key, { isKeeper });
     }
-    door.announce({ village: number });
+    if (isNew || isKeeper) door.announce({ village: number });
     return "done";
   };
 
@@ -152,7 +154,7 @@ export function createMembership({ store, rows, closedVillages, door }: Membersh
     },
 
     /** Renews the entries of a member who visits, and follows a change of its name. */
-    async renew(village: number, { key, name }: VerifiedNara): Promise<void> {
+    async renew(village: number, { key, name }: Pick<Mover, "key" | "name">): Promise<void> {
       await closedVillages.updateMember(village, key, { name });
       await closedVillages.update(village, () => ({}));
     },

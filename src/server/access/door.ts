@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. `mayEnter` is the only test of membership. The tunnel, and with it the mesh and the API, is seated
- *    only after it (assignments.ts). The plaza demands a pass, which names a key, and applies the same test.
+ *    only after it (villages/assignments.ts). The plaza demands a pass, which names a key, and applies the same test.
  * 2. A pass comes with the tunnel's welcome, so the door adds no round trip.
  * 3. Every connection is tested again when a key has left, and periodically in case that news is lost.
  * 4. Whoever is refused cannot tell whether the village exists.
