@@ -232,13 +232,13 @@ describe.for([1, 2])("with format 3 and schema %i", (schema) => {
     old.write("blocklist", "3cpo");
     expect(await unwrap(old.run("status"))).toContain("format 3");
     await unwrap(old.run("--residents", "0"));
-    expect(await unwrap(old.run("status"))).toContain("format 4");
+    expect(await unwrap(old.run("status"))).toContain("format 5");
   });
 
   test("a command changes the data only if it writes and succeeds, and reads what an upgrade would give", async () => {
     const [old, upgraded] = [createOldFolder(schema), createOldFolder(schema)];
     for (const command of ["block", "unblock"]) await unwrap(upgraded.run(command, "nobody"));
-    expect(await unwrap(upgraded.run("status"))).toContain("format 4");
+    expect(await unwrap(upgraded.run("status"))).toContain("format 5");
     const before = old.dump();
     const operand = fc.oneof(fc.constantFrom("alice", "bob", "dave"), fc.string({ minLength: 1 }));
     const line = fc.oneof(

@@ -6,7 +6,7 @@
  *
  * | line | content |
  * |---|---|
- * | first | `{"type":"nara-tab export","format":4,"createdAt":"2026-05-17T12:00:00.000Z"}` |
+ * | first | `{"type":"nara-tab export","format":5,"createdAt":"2026-05-17T12:00:00.000Z"}` |
  * | each entry | `{"type":"entry","table":"naras","key":"alice","writtenMs":…,"value":"BASE64"}` |
  * | last | `{"type":"end","entries":2}` |
  *

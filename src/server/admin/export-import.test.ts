@@ -294,7 +294,7 @@ test("an export contains each entry once, and the format version", async () => {
   const { source, file, exportFrom } = setUp();
   await source.table(tables.reserveSegments).put("segment", value);
   await exportFrom(source);
-  expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":4,.*"entries":1}/s);
+  expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":5,.*"entries":1}/s);
 });
 
 test("a held lease reveals a running server that is reconnecting, and a released one does not", async () => {

@@ -24,7 +24,7 @@ import { assertUndamaged, hasDamagedStructure } from "../store/data-folder.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import {
   currentFormat,
-  isUpgradable,
+  hasOldTables,
   readFormat,
   type StoredFormat,
   validateFormat,
@@ -256,7 +256,7 @@ async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Prom
     entries += 1;
     showProgress(`Verifying the file (entries so far: ${entries})`);
   });
-  if (!isUpgradable(format) && oldTables.some(({ name }) => entriesByTable.has(name)))
+  if (!hasOldTables(format) && oldTables.some(({ name }) => entriesByTable.has(name)))
     throw new Error(corruptMessage);
   const souls = parseSouls(soulsText);
   if (!souls.ok) throw new Error(`its souls are damaged (${souls.error})`);
@@ -279,7 +279,7 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
   const error = validateFormat(stored.value, "the target");
   if (error !== undefined) throw new Error(error);
 
-  const used = isUpgradable(stored.value) ? ["data of an older version"] : [];
+  const used = hasOldTables(stored.value) ? ["data of an older version"] : [];
   for (const spec of exportedTables) {
     const { entries } = await store.table(spec).usage();
     if (entries > 0) used.push(`${spec.name}: ${entries}`);
@@ -306,11 +306,11 @@ async function replaceData(
   const replaced = await readFormat(store);
   await markFormat(store, "importing");
   // Opening a table of an older format would create its bucket in NATS.
-  if (options.nats.length === 0 || (replaced.ok && isUpgradable(replaced.value)))
+  if (options.nats.length === 0 || (replaced.ok && hasOldTables(replaced.value)))
     await deleteOldEntries(store);
   await deleteReplacedEntries(deps);
 
-  const converter = isUpgradable(summary.format) ? createConverter(msOf(clock.nowNs())) : undefined;
+  const converter = hasOldTables(summary.format) ? createConverter(msOf(clock.nowNs())) : undefined;
   let [done, expired] = [0, 0];
   const overflow: string[] = [];
   const put = async (entry: ExportedEntry): Promise<void> => {

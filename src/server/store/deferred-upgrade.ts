@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from "node:util";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { onStoreError } from "./failures.ts";
-import { readUsableFormat } from "./format.ts";
+import { formatWithoutDoors, readUsableFormat } from "./format.ts";
 import { type Store, StoreError, type Table, type WriteResult } from "./store.ts";
 import type { TableSpec } from "./tables.ts";
 import {
@@ -44,7 +44,8 @@ export async function deferUpgrade(deps: UpgradeDeps): Promise<Result<Store>> {
   if (await deps.isServerRunning()) return err(inUseError);
 
   const nowMs = msOf(deps.clock.nowNs());
-  const { converted } = await readOldEntries(store, nowMs);
+  const converter =
+    format.value === formatWithoutDoors ? undefined : await readOldEntries(store, nowMs);
   // A server that has started meanwhile may have deleted some of those entries.
   if (!isDeepStrictEqual(await readUsableFormat(store), format)) return deferUpgrade(deps);
 
@@ -67,7 +68,7 @@ export async function deferUpgrade(deps: UpgradeDeps): Promise<Result<Store>> {
 
   const openTable = (spec: TableSpec): Table => {
     const stored = store.table(spec);
-    const entries = converted.get(spec);
+    const entries = converter?.converted.get(spec);
     const preview = entries ? readConverted(entries, nowMs) : withoutSignerLists(stored, spec);
     const reader = (): TableReader => (isUpgraded ? stored : preview);
     const write = async (key: string, apply: () => Promise<WriteResult>): Promise<WriteResult> => {

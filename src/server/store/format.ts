@@ -1,5 +1,5 @@
 /**
- * The format version of the stored data and of exports. This release upgrades format 3
+ * The format version of the stored data and of exports. This release upgrades formats 3 and 4
  * (upgrade-format.ts). It rejects data in any other format, and leaves it unchanged.
  *
  * Any change that an older server would misread must increment the version. The version also
@@ -11,7 +11,9 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { Store } from "./store.ts";
 import { tables } from "./tables.ts";
 
-export const currentFormat = 4;
+export const currentFormat = 5;
+/** It has the same entries, but its servers would let anybody into a closed village. */
+export const formatWithoutDoors = 4;
 
 /**
  * The format version, or the step that is running or was interrupted, and has left the data
@@ -19,8 +21,11 @@ export const currentFormat = 4;
  */
 export type StoredFormat = number | "importing" | "upgrading";
 
-export const isUpgradable = (format: StoredFormat | undefined): boolean =>
+export const hasOldTables = (format: StoredFormat | undefined): boolean =>
   format === 3 || format === "upgrading";
+
+export const isUpgradable = (format: StoredFormat | undefined): boolean =>
+  hasOldTables(format) || format === formatWithoutDoors;
 
 export const formatKey = "format";
 

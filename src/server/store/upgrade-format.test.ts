@@ -9,8 +9,9 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { unknownLife } from "../../nara/life/evidence.ts";
 import { dayMs } from "../../relay/base/limits.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
+import { deferUpgrade } from "./deferred-upgrade.ts";
 import { ignoreStoreError } from "./failures.ts";
-import { ensureFormat, formatKey, readFormat, writeFormat } from "./format.ts";
+import { currentFormat, ensureFormat, formatKey, readFormat, writeFormat } from "./format.ts";
 import { createMemoryStore } from "./memory-store.ts";
 import { encodeJson, type Store, StoreError } from "./store.ts";
 import { createStoredNames } from "./stored-names.ts";
@@ -69,6 +70,30 @@ async function upgraded(): Promise<string[]> {
   await upgrade();
   return contents();
 }
+
+test("format 4 keeps every entry, and gets a number that its servers refuse at the first write", async () => {
+  const { clock, store, upgrade, contents } = await createOldStore();
+  await upgrade();
+  const before = await contents();
+  await writeFormat(store, 4);
+  expect(await upgrade(store, true)).toEqual(
+    err(expect.stringContaining("older version is using it")),
+  );
+
+  const deferred = await deferUpgrade({
+    store,
+    clock,
+    isServerRunning: async () => false,
+    notify() {},
+  });
+  if (!deferred.ok) throw new Error(deferred.error);
+  expect(await deferred.value.table(tables.naras).list("")).toContain("alice");
+  expect(await readFormat(store)).toEqual(ok(4));
+
+  await deferred.value.table(tables.blocks).delete("nobody");
+  expect(await readFormat(store)).toEqual(ok(currentFormat));
+  expect(await contents()).toEqual(before);
+});
 
 test("each name gets one row, with the remaining lifetimes of its entries", async () => {
   const { store, table, upgrade, contents, names } = await createOldStore();

@@ -20,6 +20,7 @@ import { onStoreError } from "./failures.ts";
 import {
   currentFormat,
   formatKey,
+  formatWithoutDoors,
   isUpgradable,
   readFormat,
   type StoredFormat,
@@ -177,7 +178,7 @@ export interface UpgradeDeps {
 }
 
 /**
- * Upgrades the store if it has format 3. Any other format is left to `ensureFormat`.
+ * Upgrades the store if it has format 3 or 4. Any other format is left to `ensureFormat`.
  *
  * @throws {StoreError}
  */
@@ -187,6 +188,7 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
   if (!format.ok) return format;
   if (!(await needsUpgrade(store, format.value))) return ok(undefined);
   const isInUse = format.value !== "upgrading" && (await deps.isServerRunning());
+  if (format.value === formatWithoutDoors) return isInUse ? err(inUseError) : renumberFormat(deps);
   if (!isInUse)
     deps.notify(`upgrading the data to format ${currentFormat}, which can take minutes`);
   // Reading comes first, so that damaged data keeps its format.
@@ -221,6 +223,17 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
       ? "The data is unchanged"
       : "The upgrade is unfinished, and resumes at the next start. The older version cannot open the data";
   return err(`the data cannot be upgraded: ${store.outage() ?? outcome.message}. ${consequence}`);
+}
+
+async function renumberFormat(deps: UpgradeDeps): Promise<Result<void>> {
+  const { store } = deps;
+  deps.notify(`upgrading the data to format ${currentFormat}`);
+  const [previous, next] = [utf8(String(formatWithoutDoors)), utf8(String(currentFormat))];
+  const written = await compareAndSwap(store.table(tables.meta), formatKey, previous, next);
+  if (written === "exists") return upgradeFormat(deps);
+  return written === "stored"
+    ? ok(undefined)
+    : err(`the data cannot be upgraded: ${store.outage() ?? "the storage may be full"}`);
 }
 
 export const inUseError =
