@@ -5,8 +5,29 @@
  */
 
 import { expect, test } from "vitest";
+import { maxFriends } from "../src/app/base/mail-limits.ts";
 import { apiLimits } from "../src/app/base/server-api.ts";
-import { mb } from "../src/relay/base/limits.ts";
+import { maxMembers } from "../src/app/base/village-api.ts";
+import { maxQueuedPostcards } from "../src/app/device/postcard-outbox.ts";
+import {
+  friendRequestTtlMs,
+  invitationTtlMs,
+  maxBlocked,
+  maxInvitations,
+  maxRequests,
+} from "../src/app/services/friends/contacts.ts";
+import { letterLimit } from "../src/app/services/friends/letter-limit.ts";
+import { maxSites } from "../src/app/services/friends/pats.ts";
+import { gamesPerMinute } from "../src/app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { maxRecordBytes } from "../src/app/user-data/records.ts";
+import { maxNoteBytes, teaseCooldownS } from "../src/nara/base/limits.ts";
+import { postTtlMs, slotCounts } from "../src/nara/base/post-limits.ts";
+import { nicknameLimit, postcardLimit } from "../src/nara/codec/written-text.ts";
+import { creditIntervalMs } from "../src/nara/events/journey-steps.ts";
+import { maxDataBytes } from "../src/nara/events/service-event.ts";
+import { serviceEventsPerMinute } from "../src/nara/runtime/emitter.ts";
+import { teasesPerMinute, wavesAndStampsPerMinute } from "../src/nara/services/social/social.ts";
+import { dayMs, kb, mb } from "../src/relay/base/limits.ts";
 import { limits } from "../src/server/base/limits.ts";
 import {
   counters,
@@ -17,31 +38,109 @@ import {
   tableGauges,
 } from "../src/server/base/metrics.ts";
 import { defaultMaxUsers, tables } from "../src/server/store/tables.ts";
+import { maxBackupBytes } from "../src/shared/backup-limit.ts";
+
+const count = (value: number) => value.toLocaleString("en");
+const size = (bytes: number) => (bytes < mb ? `${bytes / kb} KB` : `${bytes / mb} MB`);
+const days = (ms: number) => `${ms / dayMs} days`;
+const table = (head: string, rows: Record<string, string>) => [
+  `| ${head} | limit |`,
+  "|---|---|",
+  ...Object.entries(rows).map(([name, limit]) => `| ${name} | ${limit} |`),
+  "",
+];
+
+/** The type demands a row for each daily quota. */
+const dailyQuotas: Record<keyof typeof limits.daily, string> = {
+  names: "Names that are reserved or renewed",
+  registrations: "New users",
+  mailboxes: "New mailboxes",
+  mail: "Mails: letters, receipts, waves and game moves. Those that arrive on the same day do not count",
+  segments: "Segments of synced data",
+  pushSubscriptions: "Users who turn notifications on",
+  pats: "Users who list a site",
+  recovery: "Recovery links, passkeys and cookies",
+  erasures: "Records of deleted naras, two for each",
+  reports: "Abuse reports",
+  closedVillages: "New closed villages",
+  members: "New members of closed villages",
+};
 
 test("the limits page states the current values", async () => {
-  const { clientIp, daily, mail, server, village, website } = limits;
-  const dailyBytes = Object.values(daily).reduce((sum, { bytes }) => sum + bytes, 0);
-  const syncedBytes = apiLimits.segments * apiLimits.segmentBytes;
+  const { clientIp, daily, hosting, mail, server, village, website } = limits;
+  const waves = wavesAndStampsPerMinute;
 
   await expect(
-    page("Limits of the server", [
-      "These limits matter most to operators. The source code explains all limits of the",
-      "[relay](../../src/relay/base/limits.ts) and of [hosting](../../src/server/base/limits.ts).",
+    page("Limits", [
+      "## For a user",
       "",
-      `- **A server** accepts ${server.connections} connections, or half of its limit on open files if that is lower. It buffers up to`,
-      `  ${server.maxMemoryBytes / mb} MB, and hosts ${village.hosted} numbered villages and ${website.hosted} website villages.`,
-      `- **A client IP** (an IPv4 address or an IPv6 /56) gets up to ${clientIp.connections} connections, ${clientIp.requests.perSecond} requests a second and`,
-      `  ${clientIp.memoryBytes / mb} MB of buffers, which is enough for 100 users behind one NAT.`,
-      `- **Each day,** a client IP may reserve ${daily.names.entries} names, register ${daily.registrations.entries} users, and add ${daily.mail.bytes / mb} MB of mail and`,
-      `  ${daily.segments.bytes / mb} MB of synced data. All its quotas together allow ${dailyBytes / mb} MB on each server.`,
-      `- **A user** may store ${syncedBytes / mb} MB of synced data.`,
-      `- **A mailbox** holds ${mail.mailbox} messages, including at most ${mail.sender} from one sender.`,
+      ...table("writing", {
+        "A nickname, or the name of a village": `${nicknameLimit.characters} characters`,
+        "A postcard": `${postcardLimit.characters} characters. One in ${creditIntervalMs / 3_600_000} hours earns clout`,
+        "Postcards that wait to be sent or to come back": `${maxQueuedPostcards}`,
+        "What the village keeps": `an author's ${slotCounts.cards} latest postcards and ${slotCounts.stamps} latest stamps, for ${days(postTtlMs)}`,
+        "A letter": `${count(letterLimit.characters)} characters`,
+        "The private note": size(maxNoteBytes),
+        Teases: `one for each neighbour in ${teaseCooldownS / 60} minutes, and ${teasesPerMinute} a minute in all`,
+        "Waves and stamps for a neighbour": `${waves.perNeighbour} a minute for each, and ${waves.total} in all`,
+        "Games with neighbours": `${gamesPerMinute} a minute`,
+      }),
+      ...table("friends", {
+        Friends: `${maxFriends}`,
+        Invitations: `${maxInvitations} at a time. Each lasts ${days(invitationTtlMs)}`,
+        "Friend requests": `${maxRequests} on a device, and ${mail.friendRequests} waiting on the server. Each lasts ${days(friendRequestTtlMs)}`,
+        "Blocked naras": `${maxBlocked}`,
+        "Undelivered mail for one user": `${mail.mailbox} messages: ${mail.sender} from one sender, and ${mail.invited} from those who were only invited. Each waits ${days(tables.mail.ttlMs)}`,
+      }),
+      ...table("villages", {
+        "An open village": `\`--village-size\` awake naras, or ${village.maxAwake} with invited friends`,
+        "A closed village": `${maxMembers} members, unless it is a whole \`--private\` server`,
+        "Starting closed villages": `${village.foundings} a day for one nara`,
+        "Reports to a village's keepers": `${village.reports} at a time. Each lasts ${days(tables.villageReports.ttlMs)}`,
+        "A website's village": `${website.clients} readers at a time`,
+        "Sites that show your nara": `${maxSites}`,
+      }),
+      ...table("data", {
+        "Synced data": `${size(apiLimits.segments * apiLimits.segmentBytes)}, kept for ${days(tables.segments.ttlMs - limits.api.renewalMs)} after the last visit`,
+        "A backup file": size(maxBackupBytes),
+        "Devices that get notifications": `${apiLimits.pushDevices}. A further one replaces the least recently used`,
+        "A code that links a device": `${tables.rendezvous.ttlMs / 60_000} minutes`,
+      }),
+      "## For a program",
       "",
-      "## Tables",
+      "A program's nara has a user's limits, and these:",
+      "",
+      ...table("services", {
+        "The payload of a stored event": size(maxDataBytes),
+        "Stored events": `${serviceEventsPerMinute} a minute`,
+        "A record of user data": size(maxRecordBytes),
+      }),
+      "## For a client IP",
+      "",
+      `A client IP is an IPv4 address or an IPv6 /56, so a household or an office shares these limits. Each gets up to ${count(clientIp.connections)} connections,`,
+      `${clientIp.requests.perSecond} requests a second and ${size(clientIp.memoryBytes)} of buffers, which is enough for 100 users. It can keep ${village.perClientIp} villages and ${website.perClientIp} website villages`,
+      `running, and pat ${hosting.pattedNaras} embedded naras a day. Each server also limits what it may add to the store, from midnight UTC:`,
+      "",
+      ...table(
+        "in a day",
+        Object.fromEntries(
+          Object.entries(daily).map(([name, { entries, bytes }]) => [
+            dailyQuotas[name as keyof typeof daily],
+            `${count(entries)}, or ${size(bytes)}`,
+          ]),
+        ),
+      ),
+      "## For a server",
+      "",
+      `A server accepts ${count(server.connections)} connections, or half of its limit on open files if that is lower. It buffers up to ${size(server.maxMemoryBytes)},`,
+      `and runs the residents of ${village.hosted} villages and ${website.hosted} website villages at a time.`,
       "",
       `The store has [${Object.keys(tables).length} tables](../../src/server/store/tables.ts), each with a TTL and a capacity. Most capacities grow with`,
-      `\`--max-users\`, which is ${defaultMaxUsers} by default. Lowering it deletes nothing. A full table rejects new entries, and the log`,
+      `\`--max-users\`, which is ${count(defaultMaxUsers)} by default. Lowering it deletes nothing. A full table rejects new entries, and the log`,
       "warns when one is 80, 90 and 100 % full.",
+      "",
+      "The source code explains the other limits of the [relay](../../src/relay/base/limits.ts) and of",
+      "[hosting](../../src/server/base/limits.ts), which only a flood reaches.",
     ]),
   ).toMatchFileSnapshot("../docs/reference/limits.md");
 });

@@ -31,7 +31,7 @@ export interface NaraServerOptions extends CommandLineOptions {
 /**
  * The options of the `nara-tab` command in camelCase, such as `dataDir` for `--data-dir`, except
  * `--config`, `--help` and `--version`. A flag takes a boolean, and a list takes an array.
- * `nara-tab --help` describes them.
+ * docs/reference/options.md describes them, with their defaults.
  *
  * @interface
  */

@@ -38,7 +38,7 @@ export interface QueuedPostcard {
 
 type PostcardAttempt = Result<{ readonly id: string }, NonNullable<QueuedPostcard["error"]>>;
 
-const maxQueued = 10;
+export const maxQueuedPostcards = 10;
 const offlineDelayMs = 3000;
 /**
  * How long to wait after the plaza opens before sending. A postcard can return only after the
@@ -191,7 +191,8 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         if (!read.ok) return read;
         if (isStopped) return err({ code: "not-sent" });
         const others = without(message);
-        if (others.length >= maxQueued) return err({ code: "outbox-full", max: maxQueued });
+        if (others.length >= maxQueuedPostcards)
+          return err({ code: "outbox-full", max: maxQueuedPostcards });
         if (!queue.some((card) => card.message === message && card.state !== "failed")) {
           store([...others, { message, state: "waiting" }]);
           void task.run();

@@ -46,7 +46,7 @@ export interface SitesView {
   readonly state: "saved" | "saving" | "refused" | "offline";
 }
 
-const maxSites = apiLimits.sites / 2;
+export const maxSites = apiLimits.sites / 2;
 /** The number of read batches that are remembered of each tally. */
 const maxBatches = 10;
 /** Batches that are this close in time may be joined. */

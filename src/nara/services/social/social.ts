@@ -62,9 +62,9 @@ const maxDelayMs = 5_000;
 /** The buzz gained by teasing (§4). */
 const buzzOfTease = 3;
 /** The rate limit for all outgoing teases, including those requested through the API. */
-const teasesPerMinute = 10;
+export const teasesPerMinute = 10;
 /** The rate limits for outgoing waves and stamps: per neighbour, and in total. */
-const wavesAndStampsPerMinute = { perNeighbour: 2, total: 10 };
+export const wavesAndStampsPerMinute = { perNeighbour: 2, total: 10 };
 /** The maximum number of neighbours tracked for the user's rate limits and cooldowns. */
 const maxReceivers = 100;
 /**

@@ -1,15 +1,13 @@
 /** Reads a backup file or its pasted contents, which may be a soul alone. */
 
 import { createSignal, onMount, Show } from "solid-js";
+import { maxBackupBytes } from "../../../shared/backup-limit.ts";
 import type { CommandInputs, CommandResults } from "../../../worker/protocol.ts";
 import { TextField } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
 import type { SignInCandidate } from "./confirm-nara.tsx";
-
-/** The size limit for a backup file, which is enough for tens of thousands of long letters. */
-const maxBackupBytes = 96 * 2 ** 20;
 
 type BackupSource = CommandInputs["readBackup"][0];
 type FoundBackup = CommandResults["readBackup"];
