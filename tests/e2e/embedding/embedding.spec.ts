@@ -38,7 +38,7 @@ async function stubNews(page: Page, changes: Partial<EmbeddedNara>): Promise<voi
   const reader = news.body?.pipeThrough(new TextDecoderStream()).getReader();
   const nara = JSON.parse((await reader?.read())?.value?.split("\ndata:").at(-1) ?? "");
   await reader?.cancel();
-  await page.route("**/news", (route) =>
+  await page.route("**/news*", (route) =>
     route.fulfill({
       contentType: "text/event-stream",
       headers: { "access-control-allow-origin": "*" },
@@ -190,8 +190,8 @@ test("the embed works under a strict CSP with Trusted Types", async ({ page }) =
 });
 
 test("the iframe retries after a proxy responds with 502", async ({ page }) => {
-  await page.route("**/news", (route) => route.fulfill({ status: 502 }), { times: 1 });
-  const failedRequest = page.waitForEvent("request", (request) => request.url().endsWith("/news"));
+  await page.route("**/news*", (route) => route.fulfill({ status: 502 }), { times: 1 });
+  const failedRequest = page.waitForRequest("**/news*");
   await page.goto(website.url);
   await failedRequest;
   await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible({
@@ -242,7 +242,7 @@ test("the embed dialog previews each kind of embed, and copies the snippet that 
   ] as const) {
     await page.bringToFront();
     await page.getByRole("button", { name: choice }).click();
-    await expect(page.getByRole("dialog")).toContainText("nicknames");
+    await expect(page.getByRole("dialog")).toContainText("listed sites can show a nickname");
     const preview = page.frameLocator("dialog nara-embed iframe").locator("main");
     await expect(preview).toContainText(shown);
     await expect(preview.locator(".host")).toHaveCount(choice === "Village" ? 1 : 0);

@@ -52,7 +52,7 @@ function stubNara(page: Page, changes: Partial<EmbeddedNara>): Promise<unknown> 
     lastAction: { action: "tease", reason: "nice-number", target: "bob", quipIndex: 3, atMs: 0 },
     ...changes,
   };
-  return page.route("**/news", (route) =>
+  return page.route("**/news*", (route) =>
     route.fulfill({
       contentType: "text/event-stream",
       headers: { "access-control-allow-origin": "*" },

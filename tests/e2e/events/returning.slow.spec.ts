@@ -7,7 +7,7 @@ import {
   openView,
   passIntroduction,
   shownNameOn,
-  skipNamePrompt,
+  skipFirstStep,
   visit,
 } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
@@ -76,7 +76,7 @@ test("a returning user is greeted, and sees the diary without scrolling", async 
   await page.addInitScript(prepareClock);
   await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
-  await skipNamePrompt(page);
+  await skipFirstStep(page);
   // A resident teases every newcomer.
   const tease = page
     .getByRole("region", { name: "Diary" })

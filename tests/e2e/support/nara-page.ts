@@ -96,12 +96,14 @@ export const shownNameOn = async (page: Page, name: string): Promise<string> =>
   (await page.locator(`[data-name="${name}"]`).first().textContent()) ?? "";
 
 /** Skips the nickname prompt, which hides all other suggestions while it is shown. */
-export const skipNamePrompt = (page: Page): Promise<void> =>
+export const skipFirstStep = (page: Page): Promise<void> =>
   page.getByRole("button", { name: "Skip", exact: true }).click();
 
-/** Skips the nickname prompt and pats the nara, which are Home's first two suggestions. */
+/** Skips a newcomer's steps, and pats the nara, which is Home's next suggestion. */
 export async function passIntroduction(page: Page): Promise<void> {
-  await skipNamePrompt(page);
+  await skipFirstStep(page);
+  for (const _ of ["postcard", "friend"])
+    await page.locator(".first-step").getByRole("button").click();
   await page.getByRole("button", { name: /^Pat / }).click();
 }
 

@@ -44,7 +44,7 @@ test("a link to something unknown shows a message, even if the URL is malformed 
 
 test("a failed look-up is not shown as an unknown nara", async ({ page }) => {
   await visit(page, server.url);
-  await page.context().route("**/news", (route) => route.fulfill({ status: 503 }));
+  await page.context().route("**/news*", (route) => route.fulfill({ status: 503 }));
   await page.goto(`${server.url}/nara/quiet-fern`);
   await expect(sheet(page).getByText("Couldn't look up this nara")).toBeVisible();
 });

@@ -2,7 +2,7 @@
 import { expect, type Locator } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
-import { openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
+import { openView, skipFirstStep, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
@@ -27,7 +27,7 @@ for (const viewport of [
       addEventListener("load", () => dispatchEvent(new Event("beforeinstallprompt")));
     });
     await visitAfterBirth(page, server.url);
-    await skipNamePrompt(page);
+    await skipFirstStep(page);
     await page.reload();
     await expect(page.locator(".install-offer")).toBeAttached();
     const events = page.locator(".diary").getByRole("listitem");

@@ -24,7 +24,7 @@ test.describe("in a Spanish browser", () => {
   }) => {
     const name = await visit(page, server.url);
     await expect(page.locator("html")).toHaveAttribute("lang", "es");
-    await expect(page.getByText("Este es tu nara.")).toBeVisible();
+    await expect(page.getByText("Este es tu nara:")).toBeVisible();
     await page.goto(`${server.url}/network`);
     await expect(page.getByText(`${shortName(name)} anuncia su llegada`).first()).toBeVisible();
     await visit(page, server.url);

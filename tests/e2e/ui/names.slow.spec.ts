@@ -2,7 +2,7 @@
 import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
-import { openView, skipNamePrompt, visit } from "../support/nara-page.ts";
+import { openView, skipFirstStep, visit } from "../support/nara-page.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
@@ -27,7 +27,7 @@ test("a user who skips the prompt is not asked again, and the profile shows the 
   const soul = findSoul("salty-donut-996", () => true);
   await storeSoul(page, server.url, soul);
   await visit(page, server.url);
-  await skipNamePrompt(page);
+  await skipFirstStep(page);
   await page.reload();
   await expect(page.getByRole("link", { name: /^Aura/ })).toBeVisible();
   await expect(namePrompt(page)).toHaveCount(0);

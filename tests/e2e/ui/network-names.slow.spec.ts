@@ -20,7 +20,7 @@ test("a resident of another village appears under its character's name", async (
     aura: { primary: "#8E6BB5", secondary: "#A87315" },
     personality: { agreeableness: 60, sociability: 60, chill: 50 },
   };
-  await page.route("**/embed/nara-star-123/news", (route) =>
+  await page.route("**/embed/nara-star-123/news*", (route) =>
     route.fulfill({
       contentType: "text/event-stream",
       body: `data: ${JSON.stringify(resident)}\n\n`,

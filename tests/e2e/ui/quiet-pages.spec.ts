@@ -6,7 +6,7 @@ import {
   firstNeighbourName,
   navigateTo,
   openView,
-  skipNamePrompt,
+  skipFirstStep,
   visitAfterBirth,
 } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
@@ -14,7 +14,7 @@ import { test } from "../support/test.ts";
 const server = serverForEachTest({ residents: 2, passiveResidents: true });
 
 const suggestions =
-  /neighbours call|notify me|Set up recovery|Give it a pat|has a seed|Take a nap|Send a postcard|Tease \w+|Bring a friend/g;
+  /neighbours call|notify me|Set up recovery|Give it a pat|has a seed|Take a nap|Write a postcard|Invite somebody|Send a postcard|Tease \w+|Bring a friend/g;
 
 const expectOnlySuggestion = (page: Page, text: RegExp) =>
   expect
@@ -27,8 +27,10 @@ test("Home makes one suggestion at a time, and the seed and the nap wait for an 
   const page = await newPhone(browser);
   await visitAfterBirth(page, server.url);
   const neighbour = await firstNeighbourName(page);
-  await expectOnlySuggestion(page, /neighbours call/);
-  await skipNamePrompt(page);
+  for (const step of [/neighbours call/, /Write a postcard/, /Invite somebody/]) {
+    await expectOnlySuggestion(page, step);
+    await skipFirstStep(page);
+  }
   await expectOnlySuggestion(page, /Give it a pat/);
   await page.getByRole("button", { name: /^Pat / }).click();
   await expectOnlySuggestion(page, /postcard|Tease|friend/);

@@ -1,7 +1,7 @@
 /** The layout on phones, and with large text. */
 import { expect, type Locator } from "@playwright/test";
 import { serverForEachTest } from "../support/in-process-server.ts";
-import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
+import { navigateTo, openView, skipFirstStep, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
 import { allOf, boxOf, evaluateAll } from "../support/waiting-reads.ts";
@@ -81,7 +81,7 @@ test("the first visit explains what a nara is, and the next visit offers to inst
   await visitAfterBirth(page, server.url);
   const introduction = page.getByText("This is your nara.");
   await expect(introduction).toBeVisible();
-  await skipNamePrompt(page);
+  await skipFirstStep(page);
   await page.clock.runFor(10_000);
   await page.reload();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();

@@ -20,7 +20,7 @@ import {
   expectOwnName,
   openView,
   shortName,
-  skipNamePrompt,
+  skipFirstStep,
   timeline,
   visit,
   visitAfterBirth,
@@ -83,7 +83,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   const link = await test.step("the first friendship offers a passkey", async () => {
     await addAuthenticator(phone);
     await openView(phone, "/");
-    await skipNamePrompt(phone);
+    await skipFirstStep(phone);
     // Dismiss the offer of notifications, because Home shows one offer at a time and that offer
     // comes first.
     await button(phone, "No thanks").click();

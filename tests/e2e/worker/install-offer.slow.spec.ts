@@ -4,7 +4,7 @@ import { serverForEachTest } from "../support/in-process-server.ts";
 import {
   navigateTo,
   openView,
-  skipNamePrompt,
+  skipFirstStep,
   timeline,
   visitAfterBirth,
 } from "../support/nara-page.ts";
@@ -34,7 +34,7 @@ test("an ignored offer does not return, but one that was hidden does", async ({ 
   await expect(page.getByText("to your home screen")).toHaveCount(0);
   await navigateTo(page, "Post");
   await navigateTo(page, "Home");
-  await skipNamePrompt(page);
+  await skipFirstStep(page);
   const install = page.getByRole("button", { name: "Install" });
   await expect(install).toBeInViewport();
   await navigateTo(page, "Me");
@@ -51,7 +51,7 @@ test("on iOS, notifications do not cause a second offer", async ({ page, browser
     Reflect.deleteProperty(window, "PushManager");
   });
   await visitAfterBirth(page, server.url);
-  await skipNamePrompt(page);
+  await skipFirstStep(page);
   await openView(page, "/invite");
   const friend = await browser.newPage();
   await friend.goto(await page.getByRole("textbox", { name: "Invitation link" }).inputValue());

@@ -1,7 +1,7 @@
 /** The installed app, a PWA (docs/explanation/browser.md). */
 import { expect } from "@playwright/test";
 import { test, visitIsStored } from "../support/installable-browser.ts";
-import { skipNamePrompt, visit, visitAfterBirth } from "../support/nara-page.ts";
+import { skipFirstStep, visit, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer } from "../support/server.ts";
 
 test("text shared with the offline app becomes a draft, and is not sent", async ({
@@ -43,7 +43,7 @@ test("a visit on the second day offers recovery once", async ({ openBrowser }) =
   // The night's dream and the resident's present come before any question.
   for (const name of [/^Good/, /^Open$/, "Thanks, Pim"])
     await later.getByRole("button", { name }).click();
-  await skipNamePrompt(later);
+  await skipFirstStep(later);
   await later.getByRole("button", { name: "Set up recovery" }).click();
   await expect(later.getByRole("button", { name: "Show recovery link" })).toBeVisible();
   // Passkeys are not offered, because they do not work on an IP address.

@@ -23,6 +23,7 @@ export function useFirstStep(): Accessor<FirstStep | undefined> {
     if (view.friends.all.length > 0 || client.isRestored()) flags.set("is-newcomer", false);
   });
   return () => {
+    if (view.friends.all.length > 0) return undefined;
     if (isNamePromptOpen(page)) return "nickname";
     if (!flags.has("is-newcomer") || view.preferences.readOnly) return undefined;
     return flags.has("postcard-suggested") || !client.offers("residents") ? "friend" : "postcard";
