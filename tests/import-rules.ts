@@ -160,7 +160,7 @@ const forRelay = sources(
   "nara/mesh/endpoints/peer-info.ts",
   "nara/neighbours/buzz.ts",
   "nara/runtime/custom-topics.ts",
-  "nara/services/presence/greeting-router.ts",
+  "nara/runtime/greeting-(?:router|topics).ts",
   "nara/sync/legacy-ledger.ts",
   // The platform, and the contract with the page.
   "app/gate/standing.ts",

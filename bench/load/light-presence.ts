@@ -2,6 +2,7 @@
  * The plaza traffic of a light client (light-client.ts): hey_theres, howdys, newspapers and
  * heartbeats. The schedule follows announcer.ts and howdy-responder.ts in services/presence.
  */
+
 import type { Cancel } from "../../src/nara/base/ports.ts";
 import { villageRulesOf } from "../../src/nara/base/village-kinds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -20,6 +21,7 @@ import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { lifeRecordOf } from "../../src/nara/neighbours/life-record.ts";
 import { type NaraStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
+import { howdyTopic, newspaperTopic } from "../../src/nara/runtime/greeting-topics.ts";
 import {
   createPlazaConnection,
   type PlazaConnection,
@@ -30,7 +32,6 @@ import {
   chooseNeighbours,
   encodeHowdy,
   howdyText,
-  howdyTopic,
 } from "../../src/nara/services/presence/howdy.ts";
 import {
   enoughHowdys,
@@ -41,7 +42,6 @@ import {
   encodeNewspaper,
   newspaperFilter,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.ts";
 import type { LightGreeting, LightListener, LightNeighbour } from "./light-village.ts";

@@ -3,13 +3,14 @@
  * the plaza's messages, and nothing is verified. The clients can therefore send zines and responses
  * of a realistic size without the CPU cost of a real nara.
  */
+
 import type { MeshHint, PlazaFrame } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
-import { howdyTopic, namesInHowdy } from "../../src/nara/services/presence/howdy.ts";
+import { howdyTopic, namesInHowdy } from "../../src/nara/runtime/greeting-topics.ts";
 import { createEventPrinter, type PrintEvent } from "../../src/nara/sync/sync-response.ts";
 
 export interface LightNeighbour extends MeshHint {

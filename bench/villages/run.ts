@@ -21,11 +21,11 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
+import { newspaperTopic } from "../../src/nara/runtime/greeting-topics.ts";
 import {
   decodeNewspaper,
   encodeNewspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";

@@ -29,6 +29,9 @@ const blocked = "blocked by the operator of this server";
  */
 export const maxContactLength = 80;
 
+/** How many of the last week's guests a website village lists. */
+export const maxSleepingGuests = 6;
+
 /** Returns the WebSocket close reason for a user whom the operator has blocked. */
 export const blockedReason = (contact: string | undefined): string =>
   contact === undefined ? blocked : `${blocked}: ${contact}`;

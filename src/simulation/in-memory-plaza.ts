@@ -12,10 +12,7 @@ import type {
   PlazaLink,
   PlazaQos,
 } from "../nara/base/ports.ts";
-import {
-  createGreetingRouter,
-  type GreetingClient,
-} from "../nara/services/presence/greeting-router.ts";
+import { createGreetingRouter, type GreetingClient } from "../nara/runtime/greeting-router.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A message that the broker has received. */

@@ -2,8 +2,9 @@
  * Tests that Sybil identities cannot overflow the response to `/acquaintances`, in which a
  * bootstrap peer lists the naras that it knows.
  */
+
 import { expect, test } from "vitest";
-import { newspaperTopic } from "../../src/nara/services/presence/newspaper.ts";
+import { newspaperTopic } from "../../src/nara/runtime/greeting-topics.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";

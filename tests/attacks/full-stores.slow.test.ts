@@ -2,6 +2,7 @@
  * Tests the worst-case memory use of a nara. Sybil identities fill all its large stores at once,
  * with the longest allowed strings. Each store has its own limit; this test bounds their sum.
  */
+
 import { expect, test } from "vitest";
 import { maxFieldBytes } from "../../src/nara/base/limits.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
@@ -19,10 +20,10 @@ import { memoryProfile, minMemoryEvents } from "../../src/nara/identity/host.ts"
 import { maxLargeEvents } from "../../src/nara/ledger/untrusted-limits.ts";
 import { maxLives } from "../../src/nara/life/lives.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
+import { newspaperTopic } from "../../src/nara/runtime/greeting-topics.ts";
 import {
   encodeNewspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";

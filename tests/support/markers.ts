@@ -20,13 +20,13 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
+import { howdyTopic, newspaperTopic } from "../../src/nara/runtime/greeting-topics.ts";
 import { journeyPayload } from "../../src/nara/services/postcards/journeys.ts";
 import { newPostcard, withHop } from "../../src/nara/services/postcards/signature-chain.ts";
-import { encodeHowdy, howdyText, howdyTopic } from "../../src/nara/services/presence/howdy.ts";
+import { encodeHowdy, howdyText } from "../../src/nara/services/presence/howdy.ts";
 import {
   encodeNewspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import { toPrintedEvent } from "../../src/nara/testing/event-lists.ts";
 import type { InMemoryPlaza } from "../../src/simulation/in-memory-plaza.ts";

@@ -12,6 +12,7 @@ import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import { type LifeRecord, noLife } from "../../src/nara/neighbours/life-record.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { decodeStatus, encodeStatus } from "../../src/nara/neighbours/status.ts";
+import { howdyTopic, newspaperTopic } from "../../src/nara/runtime/greeting-topics.ts";
 import {
   chooseNeighbours,
   decodeHowdy,
@@ -19,14 +20,12 @@ import {
   type Howdy,
   howdy as howdyBehaviour,
   howdyText,
-  howdyTopic,
 } from "../../src/nara/services/presence/howdy.ts";
 import { createHowdyCoordinator } from "../../src/nara/services/presence/howdy-responder.ts";
 import {
   encodeNewspaper,
   newspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import {
   createTestReceiver,

@@ -19,13 +19,13 @@ import {
   type Message,
 } from "../../src/nara/runtime/behaviour.ts";
 import { createPendingRequests } from "../../src/nara/runtime/emitter.ts";
+import { newspaperTopic } from "../../src/nara/runtime/greeting-topics.ts";
 import { createNetworkState } from "../../src/nara/runtime/network-state.ts";
 import { createReceiver } from "../../src/nara/runtime/receiver.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
 import {
   encodeNewspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import type { Directory } from "../../src/nara/trust/directory.ts";
 import type { IngestedEvent } from "../../src/nara/trust/ingestion.ts";

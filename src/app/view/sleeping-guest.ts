@@ -14,6 +14,3 @@ export const sleepingGuestSchema = v.object({
 });
 
 export type SleepingGuest = v.InferOutput<typeof sleepingGuestSchema>;
-
-/** How many of the last week's guests a website village lists. */
-export const maxSleepingGuests = 6;

@@ -28,10 +28,7 @@ import { waitAtMost } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chauTopic } from "../../nara/events/presence.ts";
-import {
-  createGreetingRouter,
-  type GreetingClient,
-} from "../../nara/services/presence/greeting-router.ts";
+import { createGreetingRouter, type GreetingClient } from "../../nara/runtime/greeting-router.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import { limitMessages } from "../admission/client-ips.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";

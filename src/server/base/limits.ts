@@ -5,7 +5,7 @@
  * - The store is the server's key-value database, and the bus carries messages between the servers
  *   of a cluster.
  */
-import { maxSleepingGuests } from "../../app/view/sleeping-guest.ts";
+
 import {
   dayMs,
   kb,
@@ -14,6 +14,7 @@ import {
   limits as relayLimits,
   secondMs,
 } from "../../relay/base/limits.ts";
+import { maxSleepingGuests } from "../../shared/server-contract.ts";
 
 export const limits = {
   ...relayLimits,

@@ -1,4 +1,5 @@
 /** The host of a website village, and the village at any size (docs/how-to/embedding.md). */
+
 import { expect, type FrameLocator, type Page, type Request } from "@playwright/test";
 import { base58 } from "@scure/base";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
@@ -10,10 +11,10 @@ import { utf8 } from "../../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../../src/nara/events/presence.ts";
 import { generateName } from "../../../src/nara/identity/names.ts";
 import { zeroStatus } from "../../../src/nara/neighbours/status.ts";
+import { newspaperTopic } from "../../../src/nara/runtime/greeting-topics.ts";
 import {
   encodeNewspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../../src/nara/services/presence/newspaper.ts";
 import { addressOf } from "../../../src/shared/addresses.ts";
 import { contrast } from "../../../src/shared/oklch.ts";

@@ -1,8 +1,9 @@
 /** Tests floods of more Sybil identities than a nara can track. */
+
 import { expect, test } from "vitest";
 import { maxLives } from "../../../src/nara/life/lives.ts";
 import type { Nara } from "../../../src/nara/nara.ts";
-import { newspaperTopic } from "../../../src/nara/services/presence/newspaper.ts";
+import { newspaperTopic } from "../../../src/nara/runtime/greeting-topics.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../../support/network.ts";
 import { createScriptedNara, type ScriptedNara } from "../../support/scripted-nara.ts";

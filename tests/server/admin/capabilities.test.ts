@@ -16,10 +16,15 @@ import { keyOf, startRelay } from "../support/relay.ts";
 
 test.each([
   ["--residents 1", []],
+  ["--residents 1 --founding off", ["founding"]],
+  ["--residents 1 --persist-residents off", ["kept-postcards"]],
   ["--residents 1 --sync off", ["sync"]],
-  ["--residents 1 --data-dir off", ["sync", "push", "reports", "erasure"]],
-  ["--residents 1 --read-only", ["residents"]],
-  ["--residents 0", ["residents", "embeds"]],
+  [
+    "--residents 1 --data-dir off",
+    ["kept-postcards", "founding", "sync", "push", "reports", "erasure"],
+  ],
+  ["--residents 1 --read-only", ["residents", "kept-postcards"]],
+  ["--residents 0", ["residents", "kept-postcards", "embeds"]],
 ])("%s withholds only %j", async (options, withheld) => {
   const relay = await startRelay(options.split(" "), inProcess);
   onTestFinished(relay.stop);

@@ -11,10 +11,10 @@ import { utf8 } from "../../../src/nara/codec/utf8.ts";
 import { chauTopic, heyThereTopic } from "../../../src/nara/events/presence.ts";
 import { generateName } from "../../../src/nara/identity/names.ts";
 import { type NaraStatus, zeroStatus } from "../../../src/nara/neighbours/status.ts";
+import { newspaperTopic } from "../../../src/nara/runtime/greeting-topics.ts";
 import {
   encodeNewspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../../src/nara/services/presence/newspaper.ts";
 import { limits } from "../../../src/server/base/limits.ts";
 import { openRecentGuests } from "../../../src/server/residents/recent-guests.ts";

@@ -127,9 +127,9 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
       notify: undefined,
     }),
   });
-  const connect = async (name: keyof typeof keys) => {
+  const connect = async (name: keyof typeof keys, village = 1) => {
     const quota = createDailyQuota(clock, { ...limits.daily, ...daily });
-    const connection = server.createConnection({ name, key: keys[name], quota });
+    const connection = server.createConnection({ name, key: keys[name], quota, village });
     await connection.connect();
     return connection;
   };
@@ -154,6 +154,7 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
   return {
     ...deps,
     pats,
+    closedVillages,
     pushed,
     admin,
     connect,
@@ -163,9 +164,12 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
 }
 type World = Awaited<ReturnType<typeof start>>;
 
+/** A closed village, which carol keeps. */
+const club = 1e9 + 1;
+
 /** Creates a store in which every request and command finds something. */
 async function populate(): Promise<Store> {
-  const { store, clock, alice, bob, pats, admin } = await start();
+  const { store, clock, alice, bob, pats, admin, closedVillages } = await start();
   await unwrap(ensureFormat(store));
   await unwrap(allowSenders(alice, "bob"));
   await unwrap(admin("export", importFile));
@@ -182,6 +186,8 @@ async function populate(): Promise<Store> {
   await unwrap(admin("block", "bob"));
   await pats.add(keys.alice, "192.0.2.1");
   await storeAppearance(store, clock, "bob", keys.bob);
+  await closedVillages.create(club, "The club");
+  await closedVillages.addMember(club, { key: keys.carol, name: "carol", isKeeper: true });
   await clock.settle();
   return store;
 }
@@ -210,7 +216,7 @@ type AtLeastOne<Case> = readonly [Case, ...Case[]];
 /** The server has its removals in memory, and what a founding stores is random. */
 type StoreMethod = Exclude<ApiMethod, "directory.removals" | "village.found">;
 
-/** Alice's requests. The type requires every method that uses the store. */
+/** Alice's requests, and a keeper's. The type requires every method that uses the store. */
 const requests: { readonly [Method in StoreMethod]: AtLeastOne<ApiParams<Method>> } = {
   "mailbox.update": [{ senders: [keys.carol], muted: [keys.bob], tickets: [] }],
   "mail.send": [{ mails: [mailTo("bob"), mailTo("carol"), mailTo("bob")] }],
@@ -243,15 +249,16 @@ const requests: { readonly [Method in StoreMethod]: AtLeastOne<ApiParams<Method>
   "village.inspect": [{ code: encodeVillageCode(1e9, segment) }],
   "village.join": [{ code: encodeVillageCode(1e9, segment) }],
   "village.move": [{}],
-  "village.manage": [{ type: "replace-link" }],
+  "village.manage": [{ type: "rename", name: "The chess club" }],
   "directory.owners": [{ names: ["bob", "nobody"] }],
   "directory.presence": [{ names: ["bob", "nobody"] }],
 };
 
 test.for(Object.keys(requests) as StoreMethod[])("%s is correct or unavailable", async (method) => {
   for (const params of requests[method])
-    await expectCorrectOrError(async ({ alice }) => {
-      const result = await alice.request(method, params);
+    await expectCorrectOrError(async ({ alice, connect }) => {
+      const caller = method === "village.manage" ? await connect("carol", club) : alice;
+      const result = await caller.request(method, params);
       // An item that is marked as unreadable is an error too.
       return result.ok && [result.value].flat().some(isUnreadable) ? err("unavailable") : result;
     }, "unavailable");

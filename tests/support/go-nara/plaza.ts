@@ -2,6 +2,7 @@
  * Models how a Go nara (the reference implementation) sends and receives hey_theres, howdys,
  * newspapers and chaus (docs/reference/protocol/presence-and-life.md §2).
  */
+
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import {
   chauPayload,
@@ -17,19 +18,18 @@ import {
 } from "../../../src/nara/events/sync-event.ts";
 import { lifeRecordOf } from "../../../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../../../src/nara/neighbours/status.ts";
+import { howdyTopic, newspaperTopic } from "../../../src/nara/runtime/greeting-topics.ts";
 import {
   decodeHowdy,
   encodeHowdy,
   type Howdy,
   howdyText,
-  howdyTopic,
 } from "../../../src/nara/services/presence/howdy.ts";
 import {
   decodeNewspaper,
   encodeNewspaper,
   newspaperFilter,
   newspaperStatusText,
-  newspaperTopic,
 } from "../../../src/nara/services/presence/newspaper.ts";
 import type { GoNeighbour, GoNeighbourhood } from "./neighbourhood.ts";
 import type { GoProcess } from "./process.ts";

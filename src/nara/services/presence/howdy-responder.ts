@@ -22,9 +22,10 @@ import {
   isOnline,
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
+import { namesInHowdy } from "../../runtime/greeting-topics.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Announcer } from "./announcer.ts";
-import { chooseNeighbours, type Howdy, howdy, namesInHowdy, neighboursThatFit } from "./howdy.ts";
+import { chooseNeighbours, type Howdy, howdy, neighboursThatFit } from "./howdy.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 import type { OwnState } from "./own-state.ts";
 

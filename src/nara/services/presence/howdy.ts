@@ -23,9 +23,8 @@ import { isValidPeerName } from "../../identity/names.ts";
 import { type LifeRecord, lifeRecordType } from "../../neighbours/life-record.ts";
 import { type NaraStatus, statusType, validateStatus } from "../../neighbours/status.ts";
 import { behaviour, type Envelope, onlyInRuntimeMessages } from "../../runtime/behaviour.ts";
+import { howdyTopic } from "../../runtime/greeting-topics.ts";
 import { notMyOwn, notRetained, signed, stagesWithOwnKey, toPlaza } from "../../runtime/stages.ts";
-
-export const howdyTopic = "nara/plaza/howdy";
 
 /** A nara that the sender recommends to the target. All fields are unauthenticated. */
 export interface HowdyNeighbour {
@@ -143,17 +142,6 @@ export function neighboursThatFit(
 
 /** A placeholder with the length of a base64 Ed25519 signature (64 bytes). */
 const sampleSignature = "A".repeat(88);
-
-/**
- * Extracts the sender and the target without parsing the whole JSON. Returns undefined if the text
- * does not start with these fields in their usual form.
- */
-export function namesInHowdy(
-  json: string,
-): { readonly from: string; readonly to: string } | undefined {
-  const [, from, to] = /^{"From":"([^"\\]{1,252})","To":"([^"\\]{1,252})",/.exec(json) ?? [];
-  return from === undefined || to === undefined ? undefined : { from, to };
-}
 
 /**
  * Decodes and validates a howdy, or returns the reason for dropping it. Neighbours with invalid

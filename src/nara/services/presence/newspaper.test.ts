@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { zeroStatus } from "../../neighbours/status.ts";
+import { newspaperTopic } from "../../runtime/greeting-topics.ts";
 import {
   createReplayDetector,
   decodeNewspaper,
   encodeNewspaper,
   newspaperStatusText,
-  newspaperTopic,
 } from "./newspaper.ts";
 
 const statusText = newspaperStatusText({ ...zeroStatus, flair: "🍀", observations: new Map() });

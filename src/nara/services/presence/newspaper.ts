@@ -12,6 +12,7 @@ import { utf8 } from "../../codec/utf8.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { decodeStatus, encodeStatus, type NaraStatus } from "../../neighbours/status.ts";
 import { behaviour, type Envelope, onlyInRuntimeMessages } from "../../runtime/behaviour.ts";
+import { newspaperPrefix, newspaperTopic } from "../../runtime/greeting-topics.ts";
 import {
   notMyOwn,
   notRetained,
@@ -23,7 +24,6 @@ import {
 } from "../../runtime/stages.ts";
 
 export const newspaperFilter = "nara/newspaper/#";
-const topicPrefix = "nara/newspaper/";
 
 export interface Newspaper {
   /**
@@ -40,12 +40,10 @@ export interface Newspaper {
 
 const wireType = struct({ From: text, Status: raw, Signature: text });
 
-export const newspaperTopic = (name: string): string => `${topicPrefix}${name}`;
-
 /** Extracts and validates the author's name in a topic. */
 function authorFromTopic(topic: string): Result<string, DropReason> {
-  if (!topic.startsWith(topicPrefix)) return err("wrong_topic");
-  const name = topic.slice(topicPrefix.length);
+  if (!topic.startsWith(newspaperPrefix)) return err("wrong_topic");
+  const name = topic.slice(newspaperPrefix.length);
   return isValidPeerName(name) ? ok(name) : err("bad_name");
 }
 

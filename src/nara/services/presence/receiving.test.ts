@@ -2,6 +2,7 @@
  * Tests which data a nara accepts from a neighbour's presence messages. The vector tests cover the
  * cases recorded from the reference.
  */
+
 import { expect, test } from "vitest";
 import { createNetwork, seedOf } from "../../../../tests/support/network.ts";
 import { encodeBase64 } from "../../codec/base64.ts";
@@ -9,8 +10,9 @@ import { utf8 } from "../../codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../events/sync-event.ts";
 import { noLife } from "../../neighbours/life-record.ts";
 import { type NaraStatus, zeroStatus } from "../../neighbours/status.ts";
-import { encodeHowdy, howdyText, howdyTopic } from "./howdy.ts";
-import { encodeNewspaper, newspaperStatusText, newspaperTopic } from "./newspaper.ts";
+import { howdyTopic, newspaperTopic } from "../../runtime/greeting-topics.ts";
+import { encodeHowdy, howdyText } from "./howdy.ts";
+import { encodeNewspaper, newspaperStatusText } from "./newspaper.ts";
 
 /** Starts bob, who has just sent his hey_there. Returns functions that publish alice's messages. */
 async function startBob() {

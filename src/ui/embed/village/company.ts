@@ -2,8 +2,8 @@
 
 import { createEffect, createMemo, createSignal, on } from "solid-js";
 import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
-import { maxSleepingGuests } from "../../../app/view/sleeping-guest.ts";
 import type { EmbeddedNara, NeighbourView } from "../../../app/view/view.ts";
+import { maxSleepingGuests } from "../../../shared/server-contract.ts";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { createQueryWith } from "../../context/query.ts";
 import { createScenePlayer, type ScenePlayerOptions } from "../../features/scene/scene-player.ts";

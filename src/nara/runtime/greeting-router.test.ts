@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { utf8 } from "../../codec/utf8.ts";
+import { utf8 } from "../codec/utf8.ts";
 import { createGreetingRouter } from "./greeting-router.ts";
 
 const newspaperOf = (name: string, text = name) => ({

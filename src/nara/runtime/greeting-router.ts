@@ -9,11 +9,11 @@
  * 2. A howdy to one of our naras reaches no other client of ours.
  * 3. A newspaper is stored for its own connection, and only until that says chau or ends.
  */
-import { fromUtf8 } from "../../codec/utf8.ts";
-import { chauTopic } from "../../events/presence.ts";
-import { peerTopic } from "../../runtime/plaza-connection.ts";
-import { howdyTopic, namesInHowdy } from "./howdy.ts";
-import { newspaperTopic } from "./newspaper.ts";
+
+import { fromUtf8 } from "../codec/utf8.ts";
+import { chauTopic } from "../events/presence.ts";
+import { howdyTopic, namesInHowdy, newspaperTopic } from "./greeting-topics.ts";
+import { peerTopic } from "./plaza-connection.ts";
 
 interface Published {
   readonly topic: string;
