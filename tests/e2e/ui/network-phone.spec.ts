@@ -98,6 +98,34 @@ for (const viewport of [
   });
 }
 
+test("on a short screen, the dock covers neither the button for new events nor the strip", async ({
+  page,
+}) => {
+  await exposeWorkerPort(page.context());
+  await storeSoul(page, server.url, findSociableSoul("guest-360"));
+  await visitAfterBirth(page, server.url);
+  await navigateTo(page, "Network");
+  await page.getByRole("button", { name: "Pause" }).tap();
+  await sendCommand(page, "queuePostcard", ["Hello"]);
+  const expectOnEveryScreen = async (element: Locator): Promise<void> => {
+    for (const [width, height] of [
+      [390, 720],
+      [375, 667],
+      [360, 640],
+      [320, 568],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await page.evaluate(() => scrollTo(0, 0));
+      expect.soft(await listHidden(element), `${width} × ${height}`).toEqual([]);
+    }
+  };
+  await page.setViewportSize({ width: 390, height: 720 });
+  await expectOnEveryScreen(page.getByRole("button", { name: /^\W*\d+ new/ }));
+  await page.getByRole("tab", { name: "Opinions" }).tap();
+  await expect(page.getByRole("grid").getByRole("row").nth(residents)).toBeVisible();
+  await expectOnEveryScreen(page.getByRole("slider", { name: "Moment" }));
+});
+
 test("the user's row of the ladder is in view, however many people lead it", async ({ page }) => {
   const soul = findSociableSoul();
   await storeSoul(page, server.url, soul);
