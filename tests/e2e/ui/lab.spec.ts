@@ -64,3 +64,25 @@ test("a double click acts once, and the URL holds a link only until the run chan
   await buttonIn(page, "Split").waitFor();
   host.stop();
 });
+
+test("on a phone, an experiment keeps the time bar in sight of its text and the map", async ({
+  page,
+}) => {
+  const host = await startStaticHost("dist/page/lab", "/lab/");
+  await page.setViewportSize({ width: 390, height: 720 });
+  await page.goto(host.url);
+  await buttonIn(page, "Start the first experiment").click();
+  await page.locator(readyStepButton).waitFor();
+  for (const viewport of [
+    { width: 390, height: 720 },
+    { width: 320, height: 568 },
+    { width: 667, height: 375 },
+  ]) {
+    await page.setViewportSize(viewport);
+    for (const part of [".experiment", ".lab-map"]) {
+      await page.locator(part).evaluate((element) => element.scrollIntoView());
+      await expect(page.locator(".lab-time")).toBeInViewport({ ratio: 0.99 });
+    }
+  }
+  host.stop();
+});
