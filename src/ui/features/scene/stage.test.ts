@@ -54,3 +54,16 @@ test("omits a bubble that does not fit", () => {
   const tall = { ...first, top: 0, height: 80 };
   expect(placeBubble(tall, [tall], 120)).toBeUndefined();
 });
+
+test("no bubble covers a name", () => {
+  fc.assert(
+    fc.property(request, fc.array(request), between(60, 600), (wanted, boxes, stageHeight) => {
+      const names = boxes.map(({ left, top }) => ({ left, top, width: 70, height: 15 }));
+      const bubble = placeBubble(wanted, [], stageHeight, names);
+      if (bubble === undefined) return;
+      expect(names.filter((name) => overlap(bubble, { ...first, ...name, tail: 0 }))).toEqual([]);
+    }),
+  );
+  const name = { left: 60, top: 125, width: 70, height: 15 };
+  expect(placeBubble(first, [], 300, [name])?.top).toBe(82);
+});

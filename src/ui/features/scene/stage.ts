@@ -209,6 +209,15 @@ export const createStage = ({
       : area.clientHeight;
   };
 
+  /** Returns the layout boxes of the people's name tags on the hill, except for the speaker's. */
+  const nameTagsAround = (speaker: HTMLElement): readonly Box[] =>
+    [...area.querySelectorAll<HTMLElement>(".name-tag:has(.person)")].flatMap((tag) => {
+      const { parentElement: figure, offsetWidth: width, offsetHeight: height } = tag;
+      if (figure === null || figure === speaker) return [];
+      const { x, y } = centreOf(figure);
+      return { left: x - width / 2, top: y + figure.offsetHeight / 2, width, height };
+    });
+
   return {
     width: area.clientWidth,
     scaled,
@@ -267,7 +276,7 @@ export const createStage = ({
         ? [0, 1]
         : [timing.atMs, timing.atMs + timing.durationMs];
       const wanted = { left, top, width, height, tail, speakerTop: bottom + tail, startMs, endMs };
-      const placed = placeBubble(wanted, bubbles, area.clientHeight);
+      const placed = placeBubble(wanted, bubbles, area.clientHeight, nameTagsAround(speaker));
       if (placed === undefined) return bubble.remove();
       bubbles.push(placed);
       bubble.style.setProperty("--tail", `${placed.tail}px`);
@@ -334,34 +343,36 @@ export interface Bubble {
   readonly endMs: number;
 }
 
+type Box = Pick<Bubble, "left" | "top" | "width" | "height">;
+
 const gap = 3;
 
 /**
  * Moves a bubble up or down as little as possible so that it does not overlap any simultaneous
- * bubble. Returns undefined if there is no free position, because omitting one bubble is better
- * than making two unreadable.
+ * bubble or any name. Returns undefined if there is no free position, because omitting one bubble
+ * is better than making two texts unreadable.
  */
 export function placeBubble(
   wanted: Bubble,
   placed: readonly Bubble[],
   stageHeight: number,
+  names: readonly Box[] = [],
 ): Bubble | undefined {
   const { left, width, height, tail } = wanted;
-  const obstacles = placed.filter(
-    (other) =>
-      wanted.startMs < other.endMs &&
-      other.startMs < wanted.endMs &&
-      left < other.left + other.width + gap &&
-      other.left < left + width + gap,
+  const isInColumn = (other: Box): boolean =>
+    left < other.left + other.width + gap && other.left < left + width + gap;
+  const bubbles = placed.filter(
+    (other) => wanted.startMs < other.endMs && other.startMs < wanted.endMs && isInColumn(other),
   );
+  const obstacles = [...bubbles, ...names.filter(isInColumn).map((name) => ({ ...name, tail: 0 }))];
   const isFree = (top: number, bottom: number): boolean =>
     obstacles.every((other) => bottom <= other.top - gap / 2 || top >= bottomOf(other) + gap / 2);
   const fits = (top: number): boolean => top >= 0 && top + height <= stageHeight;
   const top = [
     wanted.top,
-    ...obstacles
-      .flatMap((other) => [other.top - gap - tail - height, bottomOf(other) + gap])
-      .filter(fits),
+    ...obstacles.map((other) => other.top - gap - tail - height).filter(fits),
+    // Below a name, the bubble would cover the user's nara.
+    ...bubbles.map((other) => bottomOf(other) + gap).filter(fits),
   ]
     .sort((a, b) => Math.abs(a - wanted.top) - Math.abs(b - wanted.top))
     .find((candidate) => isFree(candidate, candidate + height + tail));
@@ -371,7 +382,8 @@ export function placeBubble(
   return { ...wanted, top, tail: isLong ? longTail : tail };
 }
 
-export const bottomOf = ({ top, height, tail }: Bubble): number => top + height + tail;
+export const bottomOf = ({ top, height, tail }: Box & Pick<Bubble, "tail">): number =>
+  top + height + tail;
 
 /**
  * Sets the text of an element that Solid does not render. Its names are excluded from
