@@ -4,7 +4,7 @@ import type { Activity } from "../../../app/activity/activity.ts";
 import { type NaraView, withDelta } from "../../../app/view/view-parts.ts";
 import type { NaraKind } from "../../naras/names.ts";
 import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";
-import { latestNews } from "./headline.ts";
+import { latestNews, listTeasers, pickSleepers } from "./headline.ts";
 
 const nowMs = 1e12;
 const view = quietView(nowMs);
@@ -52,4 +52,25 @@ test("on a return, the headline is a person's wave of the week, or else news of 
     }),
     { seed: 1 },
   );
+});
+
+test("lists those who have lately teased the user, the latest first", () => {
+  const tease = (actor: string, hoursAgo: number, target = view.me.name) =>
+    ({
+      type: "tease",
+      actor,
+      target,
+      isMine: true,
+      atMs: nowMs - hoursAgo * 3_600_000,
+    }) as Activity;
+  const all = [tease("ana", 5), tease("zoe", 1), tease("ana", 3), tease("eva", 200)];
+  const people = { ...context, kindOf: () => "person" as const };
+  expect(listTeasers([...all, tease("ben", 0, "ana")], people)).toEqual(["zoe", "ana"]);
+});
+
+test("a sleeper who has teased the user gets a place on the hill, even if none is free", () => {
+  const asleep = ["ana", "ben", "eva", "zoe"];
+  expect(pickSleepers(asleep, ["pim", "zoe"], 2)).toEqual(["zoe", "ana"]);
+  expect(pickSleepers(asleep, ["zoe", "eva"], -1)).toEqual(["zoe"]);
+  expect(pickSleepers(asleep, ["pim"], 0)).toEqual([]);
 });

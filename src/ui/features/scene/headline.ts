@@ -1,6 +1,7 @@
 /**
  * Selects the news that Home's headline tells while no scene has played. People come before
- * residents: what another person chose to do is news for a week, and all else for an hour.
+ * residents: what another person chose to do is news for a week, and all else for an hour. A
+ * tease also earns its author a place on the hill while it is news.
  */
 import type { Activity } from "../../../app/activity/activity.ts";
 import { hasUser, type NaraNames } from "../../naras/names.ts";
@@ -48,4 +49,27 @@ export function latestNews(
   return onePerActor(
     mine.filter(({ type, atMs }) => type === latest.type && latest.atMs - atMs < sameCrowdMs),
   );
+}
+
+/** Returns the naras whose tease of the user's nara is still news, the latest first. */
+export function listTeasers(
+  activities: readonly Activity[],
+  context: HeadlineContext,
+): readonly string[] {
+  const teases = activities
+    .filter(hasScene)
+    .filter(({ type, target }) => type === "tease" && target === context.myName)
+    .filter((tease) => !isStale(tease, context));
+  return [...new Set(teases.sort((a, b) => b.atMs - a.atMs).map(({ actor }) => actor))];
+}
+
+/** Returns the sleepers for the hill, teasers first. The latest of those needs no free slot. */
+export function pickSleepers(
+  asleep: readonly string[],
+  teasers: readonly string[],
+  freeSlots: number,
+): readonly string[] {
+  const first = teasers.filter((name) => asleep.includes(name));
+  const count = Math.max(freeSlots, Math.min(1, first.length));
+  return [...new Set([...first, ...asleep])].slice(0, count);
 }

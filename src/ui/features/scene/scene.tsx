@@ -26,7 +26,7 @@ import {
   playHabit,
   spiritsChangeOf,
 } from "./habits.ts";
-import { isStale, latestNews } from "./headline.ts";
+import { isStale, latestNews, listTeasers, pickSleepers } from "./headline.ts";
 import { Hint } from "./hint.tsx";
 import { createScenePlayer } from "./scene-player.ts";
 import { outdatedAfterMs } from "./scene-queue.ts";
@@ -131,6 +131,9 @@ export const Scene = (props: SceneProps) => {
       listed.has(key) ? name : [],
     );
   });
+  const teasers = createMemo(() => listTeasers(view.activities, headlineContext()), [], {
+    equals: (a, b) => a.join() === b.join(),
+  });
   /** Half of the slots are for people: friends first, then those who are awake, then sleepers. */
   const sleepers = createMemo(() => {
     const people = listPeople(view, names.kindOf);
@@ -138,7 +141,7 @@ export const Scene = (props: SceneProps) => {
       naras.map(({ name }) => name).filter((name) => !friends().includes(name));
     const freeSlots = slotCount() / 2 - friends().length - namesOf(people.awake).length;
     const asleep = [...people.sleepers, ...people.passersBy.filter(isPersonalityKnown)];
-    return namesOf(asleep).slice(0, Math.max(0, freeSlots));
+    return pickSleepers(namesOf(asleep), teasers(), freeSlots);
   });
   const { cast, neighbour, isActing, isGone } = createScenePlayer({
     page: usePage(),
@@ -155,8 +158,13 @@ export const Scene = (props: SceneProps) => {
     actingSlots: 2,
     friends,
     sleepers,
-    extras: () =>
-      peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
+    extras: () => {
+      const teasing = teasers().flatMap(
+        (teaser) => view.neighbours.find(({ name }) => name === teaser) ?? [],
+      );
+      const others = view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name));
+      return peopleFirst([...new Set([...teasing, ...others])]);
+    },
     waitsForOwnScene: (name) => !isPerson(name),
     // If the user has no friends, pin one human's nara to the hill, so that residents cannot
     // displace it.
