@@ -85,6 +85,13 @@ export function createTeaseDump(count: number, nowMs: number): string {
   return [...dumpLines([heyThere, ...teases])].join("");
 }
 
+/** Creates an arrival of the author of `createTeaseDump`, which makes it a neighbour. */
+export function createArrivalDump(atMs: number): string {
+  const { name, publicKey, sign } = createAuthor("citizen");
+  const heyThere = sign("hey-there", nsOfMs(atMs), { From: name, PublicKey: publicKey });
+  return [...dumpLines([heyThere])].join("");
+}
+
 /**
  * Creates `count` events that each have a row in the log, which hides sightings of strangers. Forty
  * naras arrive, the first a day before the others, and then tease each other.

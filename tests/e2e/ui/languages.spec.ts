@@ -1,8 +1,12 @@
 /** The page and its embeds in Spanish (docs/how-to/translating.md). */
 import { expect } from "@playwright/test";
 import { serverForEachTest } from "../support/in-process-server.ts";
-import { naraNameOn, shortName, visit } from "../support/nara-page.ts";
+import { createArrivalDump, createTeaseDump } from "../support/memory-dump.ts";
+import { naraNameOn, openView, shortName, visit, visitAfterBirth } from "../support/nara-page.ts";
+import { startServer } from "../support/server.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
+import { evaluateAll } from "../support/waiting-reads.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
 const server = serverForEachTest({ residents: 0 });
@@ -18,6 +22,34 @@ const withScript = (html: string): string =>
 
 test.describe("in a Spanish browser", () => {
   test.use({ locale: "es-AR" });
+
+  test("in a narrow chart of clout, no day's name runs into the next day", async ({ page }) => {
+    // A nara that is alone counts no clout.
+    await using village = await startServer("--residents", "1", "--passive-residents");
+    await page.setViewportSize({ width: 320, height: 568 });
+    await storeSoul(page, village.url, findSociableSoul());
+    await visitAfterBirth(page, village.url);
+    await openView(page, "/settings?network");
+    // The teases begin six days ago in the afternoon, so the first day has a narrow column.
+    const dump =
+      createTeaseDump(20, new Date().setHours(15 - 48, 0)) + createArrivalDump(Date.now());
+    await page
+      .getByLabel("Importar eventos")
+      .setInputFiles({ name: "teases.jsonl", mimeType: "text/plain", buffer: Buffer.from(dump) });
+    await expect(page.getByText("Importados: 22")).toBeVisible();
+    await openView(page, "/nara/citizen");
+    const overflowsPx = await evaluateAll(page.locator(".chart-day"), (days) =>
+      days.slice(0, -1).flatMap((day) => {
+        const [label, range] = [day.firstElementChild!, document.createRange()];
+        range.selectNodeContents(label);
+        const text = range.getBoundingClientRect();
+        const isShown = text.width > 0 && text.top < label.getBoundingClientRect().bottom - 2;
+        return isShown ? text.right - day.getBoundingClientRect().right : [];
+      }),
+    );
+    expect(overflowsPx.length).toBeGreaterThanOrEqual(5);
+    expect(Math.max(...overflowsPx)).toBeLessThanOrEqual(0);
+  });
 
   test("the page is in Spanish until the user chooses English, and the nara stays the same", async ({
     page,
