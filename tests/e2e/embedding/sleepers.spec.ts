@@ -49,6 +49,8 @@ test("after a restart, a new reader finds an earlier guest asleep, but not a nar
   const brought = await openOwnPage(own, server.url);
   await own.goto(`${server.url}/readers/localhost`);
   await own.getByRole("button", { name: "Let's go" }).click();
+  // On a phone, the hills are behind this text.
+  await expect(own.getByText("Keep this page open")).toHaveCSS("background-color", /^rgb\(/);
   await earlier.getByRole("button", { name: shortName(brought) }).click();
   await expect(earlier.getByRole("status")).toHaveText(/is reading too Aura \w.* Clout −?\d/);
   await own.getByRole("button", { name: shortName(name) }).click();
