@@ -160,8 +160,7 @@ for (const engineName of engineNames) {
           .toEqual({ corner: background, middle: expect.not.arrayContaining([...background]) });
       }
       await reader.evaluate(`${inEmbed("#open")}.click()`);
-      // A browser may end the worker before its chau. The last will then follows after 45 seconds.
-      await expect.poll(card, { timeout: 90_000 }).toContain("asleep");
+      await expect.poll(card).toContain("lives here");
       await reader.evaluate(`${inEmbed("#card button")}.click()`);
       await expect.poll(card).toContain("You said hello.");
       await saveScreenshot(reader, "corner");
