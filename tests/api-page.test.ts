@@ -39,17 +39,30 @@ test("the API page has each export with its signature, docstring, members and er
     [...errors.values()].every((ofCommand) => ofCommand.has(code)),
   );
 
+  const resolve = (symbol: ts.Symbol) =>
+    symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+  /** Of the declarations that are exported under another name. */
+  const exportedNames = new Map<string, string>();
+  const print = (type: ts.Type) =>
+    checker.typeToString(
+      type,
+      undefined,
+      ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.InTypeAlias,
+    );
+
   /** Returns the headings and sections of an entry point. In each category, values precede types. */
   function describeEntryPoint(path: string): string[] {
     const file = program.getSourceFile(path)!;
     const [, moduleName] = /@module (\S+)/.exec(file.text) ?? [];
-    const isValue = (symbol: ts.Symbol) => Number((symbol.flags & ts.SymbolFlags.Value) !== 0);
+    const isValue = (symbol: ts.Symbol) =>
+      Number((resolve(symbol).flags & ts.SymbolFlags.Value) !== 0);
     const all = checker
       .getExportsOfModule(checker.getSymbolAtLocation(file)!)
-      .map((it) => (it.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(it) : it))
       .sort((a, b) => isValue(b) - isValue(a) || a.name.localeCompare(b.name, "en"));
     const categoryOf = (symbol: ts.Symbol) =>
-      symbol.getJsDocTags(checker).find(({ name }) => name === "category")?.text?.[0]?.text;
+      resolve(symbol)
+        .getJsDocTags(checker)
+        .find(({ name }) => name === "category")?.text?.[0]?.text;
     const categories = new Set([...typedoc.categoryOrder, ...all.map(categoryOf)]);
     const sections = [...categories].flatMap((category) => {
       const entries = all.filter((symbol) => categoryOf(symbol) === category).map(describeExport);
@@ -59,7 +72,8 @@ test("the API page has each export with its signature, docstring, members and er
   }
 
   function describeExport(symbol: ts.Symbol): string {
-    const nodes = symbol.declarations!;
+    const nodes = resolve(symbol).declarations!;
+    if (resolve(symbol).name !== symbol.name) exportedNames.set(resolve(symbol).name, symbol.name);
     const paragraphs = nodes.flatMap((node) => docstringOf(node));
     if (paragraphs.length === 0) throw new Error(`${symbol.name} needs a docstring.`);
     const members = nodes
@@ -92,8 +106,17 @@ test("the API page has each export with its signature, docstring, members and er
 
   function signatureOf(node: ts.Declaration): string {
     if (ts.isVariableDeclaration(node)) {
-      const type = node.type?.getText() ?? checker.typeToString(checker.getTypeAtLocation(node));
+      const type = node.type?.getText() ?? print(checker.getTypeAtLocation(node));
       return `const ${node.name.getText()}: ${type}`;
+    }
+    const type = checker.getTypeAtLocation(node);
+    if (
+      ts.isTypeAliasDeclaration(node) &&
+      type.isUnion() &&
+      type.types.every((it) => it.isLiteral())
+    ) {
+      const values = type.types.map((it) => JSON.stringify((it as ts.LiteralType).value));
+      return `type ${node.name.text} = ${values.sort().join(" | ")};`;
     }
     const text = hasMembers(node)
       ? node.getSourceFile().text.slice(node.getStart(), node.members.pos - 1)
@@ -111,7 +134,9 @@ test("the API page has each export with its signature, docstring, members and er
       "\n",
     ),
     conclusion,
-  ].join("\n\n");
+  ]
+    .join("\n\n")
+    .replace(/\w+/g, (word) => exportedNames.get(word) ?? word);
   await expect(page).toMatchFileSnapshot("../docs/reference/api.md");
 }, 180_000);
 
@@ -170,7 +195,7 @@ function docstringOf(node: ts.Node): string[] {
     .split(/\s(?=@\w+)/)
     .map((part) =>
       part
-        .replace(/^@(category .*|interface)/, "")
+        .replace(/^@(category .*|interface|useDeclaredType)/, "")
         .replace(/^@example\s/, "")
         .replace(/^@(?:param|typeParam) (\w+)/, "`$1`:")
         .replace(/^@throws/, "Throws")

@@ -20,7 +20,7 @@ import { letterLimit } from "../src/app/services/friends/letter-limit.ts";
 import { maxSites } from "../src/app/services/friends/pats.ts";
 import { gamesPerMinute } from "../src/app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { maxRecordBytes } from "../src/app/user-data/records.ts";
-import { maxNoteBytes, teaseCooldownS } from "../src/nara/base/limits.ts";
+import { maxNameCodePoints, maxNoteBytes, teaseCooldownS } from "../src/nara/base/limits.ts";
 import { postTtlMs, slotCounts } from "../src/nara/base/post-limits.ts";
 import { nicknameLimit, postcardLimit } from "../src/nara/codec/written-text.ts";
 import { creditIntervalMs } from "../src/nara/events/journey-steps.ts";
@@ -76,19 +76,21 @@ test("the limits page states the current values", async () => {
       "",
       ...table("writing", {
         "A nickname, or the name of a village": `${nicknameLimit.characters} characters`,
+        "A nara's own name": `${maxNameCodePoints} characters`,
         "A postcard": `${postcardLimit.characters} characters. One in ${creditIntervalMs / 3_600_000} hours earns clout`,
-        "Postcards that wait to be sent or to come back": `${maxQueuedPostcards}`,
+        "Postcards that wait in the page, to be sent or to come back": `${maxQueuedPostcards}`,
         "What the village keeps": `an author's ${slotCounts.cards} latest postcards and ${slotCounts.stamps} latest stamps, for ${days(postTtlMs)}`,
         "A letter": `${count(letterLimit.characters)} characters`,
         "The private note": size(maxNoteBytes),
         Teases: `one for each neighbour in ${teaseCooldownS / 60} minutes, and ${teasesPerMinute} a minute in all`,
         "Waves and stamps for a neighbour": `${waves.perNeighbour} a minute for each, and ${waves.total} in all`,
-        "Games with neighbours": `${gamesPerMinute} a minute`,
+        "Games with neighbours": `${gamesPerMinute} a minute with each`,
       }),
       ...table("friends", {
         Friends: `${maxFriends}`,
         Invitations: `${maxInvitations} at a time. Each lasts ${days(invitationTtlMs)}`,
         "Friend requests": `${maxRequests} on a device, and ${mail.friendRequests} waiting on the server. Each lasts ${days(friendRequestTtlMs)}`,
+        "Waves and teases for a friend": "the last one must have arrived",
         "Blocked naras": `${maxBlocked}`,
         "Undelivered mail for one user": `${mail.mailbox} messages: ${mail.sender} from one sender, and ${mail.invited} from those who were only invited. Each waits ${days(tables.mail.ttlMs)}`,
       }),

@@ -72,7 +72,11 @@ export interface NaraCommands {
    * first, and the 61st of a week the oldest. After the error `unconfirmed`, the nara keeps trying while it runs.
    */
   stampPostcard(id: string, stamp: Stamp): Promise<Result<void, NaraError>>;
-  /** Takes one of this nara's kept postcards back, and succeeds once that is stored. */
+  /**
+   * Takes one of this nara's kept postcards back, and succeeds once that is stored.
+   *
+   * @param id what `sendPostcard` has returned, or the `id` of a card in `view().keptPostcards`
+   */
   withdrawPostcard(id: string): Promise<Result<void, NaraError>>;
 
   /**

@@ -15,7 +15,7 @@ import { createMemoryBus } from "../cluster/bus.ts";
 import { eraseNara } from "../erasure/erase.ts";
 import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";
-import { currentFormat, ensureFormat, writeFormat } from "../store/format.ts";
+import { currentFormat, ensureFormat, readFormat, writeFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { encodeJson, type Store } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
@@ -187,6 +187,18 @@ test("a corrupt, truncated, foreign, older or newer file changes nothing, even w
     expect(await target.table(tables.mail).list("")).toEqual(["existing"]);
     expect(await target.table(tables.meta).list("")).toEqual([]);
   }
+});
+
+test("an export of format 4 is imported whole, in the current format", async () => {
+  const { source, target, file, exportFrom, importInto } = setUp();
+  await source.table(tables.registrations).put("alice", value);
+  await exportFrom(source);
+  const text = String(gunzipSync(fs.readFileSync(file)));
+  fs.writeFileSync(file, gzipSync(text.replace(/"format":\d+/, '"format":4')));
+  expect((await importInto(target)).ok).toBe(true);
+  expect(await target.table(tables.registrations).get("alice")).toEqual(value);
+  expect(await target.table(tables.naras).list("")).toEqual([]);
+  expect(await readFormat(target)).toEqual({ ok: true, value: currentFormat });
 });
 
 async function setUpText() {

@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from "node:util";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { onStoreError } from "./failures.ts";
-import { formatWithoutDoors, readUsableFormat } from "./format.ts";
+import { formatBeforeClosedVillages, readUsableFormat } from "./format.ts";
 import { type Store, StoreError, type Table, type WriteResult } from "./store.ts";
 import type { TableSpec } from "./tables.ts";
 import {
@@ -45,7 +45,7 @@ export async function deferUpgrade(deps: UpgradeDeps): Promise<Result<Store>> {
 
   const nowMs = msOf(deps.clock.nowNs());
   const converter =
-    format.value === formatWithoutDoors ? undefined : await readOldEntries(store, nowMs);
+    format.value === formatBeforeClosedVillages ? undefined : await readOldEntries(store, nowMs);
   // A server that has started meanwhile may have deleted some of those entries.
   if (!isDeepStrictEqual(await readUsableFormat(store), format)) return deferUpgrade(deps);
 

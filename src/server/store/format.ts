@@ -12,8 +12,8 @@ import type { Store } from "./store.ts";
 import { tables } from "./tables.ts";
 
 export const currentFormat = 5;
-/** It has the same entries, but its servers would let anybody into a closed village. */
-export const formatWithoutDoors = 4;
+/** This format has the same entries as the current one, but its servers would let anybody into a closed village. */
+export const formatBeforeClosedVillages = 4;
 
 /**
  * The format version, or the step that is running or was interrupted, and has left the data
@@ -25,7 +25,7 @@ export const hasOldTables = (format: StoredFormat | undefined): boolean =>
   format === 3 || format === "upgrading";
 
 export const isUpgradable = (format: StoredFormat | undefined): boolean =>
-  hasOldTables(format) || format === formatWithoutDoors;
+  hasOldTables(format) || format === formatBeforeClosedVillages;
 
 export const formatKey = "format";
 

@@ -71,7 +71,7 @@ async function upgraded(): Promise<string[]> {
   return contents();
 }
 
-test("format 4 keeps every entry, and gets a number that its servers refuse at the first write", async () => {
+test("format 4 is renumbered at the first write, and keeps every entry", async () => {
   const { clock, store, upgrade, contents } = await createOldStore();
   await upgrade();
   const before = await contents();

@@ -1,8 +1,8 @@
 /**
  * Upgrades data and exports from format 3, which spreads what is known about a name over five tables
- * and the villages' lists of signers.
+ * and the villages' lists of signers. Format 4 only gets the current number.
  *
- * The upgrade marks the format as "upgrading", creates all rows, and only then deletes the old entries.
+ * The upgrade from format 3 marks the format as "upgrading", creates all rows, and only then deletes the old entries.
  * It never replaces a row. A run that finds some old entries deleted therefore finds all rows in place,
  * so the upgrade can be repeated after a crash, and several servers can run it at once. Where the store
  * has transactions, all of this is one, so that a failure leaves data that the older version opens.
@@ -19,8 +19,8 @@ import { limits } from "../base/limits.ts";
 import { onStoreError } from "./failures.ts";
 import {
   currentFormat,
+  formatBeforeClosedVillages,
   formatKey,
-  formatWithoutDoors,
   isUpgradable,
   readFormat,
   type StoredFormat,
@@ -188,7 +188,8 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
   if (!format.ok) return format;
   if (!(await needsUpgrade(store, format.value))) return ok(undefined);
   const isInUse = format.value !== "upgrading" && (await deps.isServerRunning());
-  if (format.value === formatWithoutDoors) return isInUse ? err(inUseError) : renumberFormat(deps);
+  if (format.value === formatBeforeClosedVillages)
+    return isInUse ? err(inUseError) : renumberFormat(deps);
   if (!isInUse)
     deps.notify(`upgrading the data to format ${currentFormat}, which can take minutes`);
   // Reading comes first, so that damaged data keeps its format.
@@ -228,7 +229,7 @@ export async function upgradeFormat(deps: UpgradeDeps): Promise<Result<void>> {
 async function renumberFormat(deps: UpgradeDeps): Promise<Result<void>> {
   const { store } = deps;
   deps.notify(`upgrading the data to format ${currentFormat}`);
-  const [previous, next] = [utf8(String(formatWithoutDoors)), utf8(String(currentFormat))];
+  const [previous, next] = [utf8(String(formatBeforeClosedVillages)), utf8(String(currentFormat))];
   const written = await compareAndSwap(store.table(tables.meta), formatKey, previous, next);
   if (written === "exists") return upgradeFormat(deps);
   return written === "stored"

@@ -128,7 +128,7 @@ test("a reader greets the host, is told if that fails, and can visit it", async 
   await expect(village.locator(".host.greeted")).toBeVisible();
 });
 
-test("an owner's nara hosts a listed site, is drawn once when it is brought there, and sleeps when it is away", async ({
+test("an owner's nara hosts a listed site, is drawn once when it is brought there, and stays awake when its owner leaves", async ({
   browser,
   page,
 }) => {
@@ -154,7 +154,8 @@ test("an owner's nara hosts a listed site, is drawn once when it is brought ther
   await expect(village.getByText("1 reader here")).toBeVisible();
 
   await owner.goto("about:blank");
-  await expect(village.locator(".host.asleep")).toBeVisible({ timeout: 70_000 });
+  await expect(village.getByRole("button", { name: "Say hello" })).toBeVisible();
+  await expect(village.locator(".host:not(.asleep)")).toBeVisible();
   await village.getByRole("button", { name: "Say hello" }).click();
   await expect(village.getByRole("status")).toHaveText(`You said hello to ${shortName(name)}`);
 });

@@ -50,6 +50,17 @@ test("three people who are never online together share a postcard for a week", a
   expect(heldBy(village)).toEqual([]);
 });
 
+test("a postcard can be taken back at once, by the id with which it was sent", async () => {
+  const village = await openSleepyVillage(3);
+  const author = await village.open(village.addPerson("ana"));
+  const sent = unwrap(author.sendPostcard("oops"));
+  await village.during(
+    sent.then((id) => unwrap(author.withdrawPostcard(id))),
+    3,
+  );
+  expect(textsOf(author)).toEqual([]);
+});
+
 test("an author keeps three cards, and one that is taken back stays away after a crash", async () => {
   const village = await openSleepyVillage(2);
   const ana = village.addPerson("ana");

@@ -200,9 +200,11 @@ export const keptPostcardsService = builtInService({
 
     const withdraw = async (id: string) => {
       await whenSlotsAreKnown();
-      const card = readOwn(cardEvent).find((it) => it.id === id);
+      const card = readOwn(cardEvent).find(
+        (it) => it.payload.text !== "" && [it.id, it.payload.journey].includes(id),
+      );
       if (card === undefined) return err({ code: "forgotten-postcard" });
-      withdrawals.notify(id);
+      withdrawals.notify(card.id);
       return confirm(deliver(cardEvent, { slot: card.payload.slot, journey: "", text: "" }));
     };
 
