@@ -47,7 +47,7 @@ export interface NaraOptions<Custom extends Service = never> {
   readonly database?: string | undefined;
   /**
    * The name that other users see, until you change it with `setPreferences`. By default, they see
-   * the generated `name`.
+   * the generated `name`. It is not stored, so pass it at every start.
    */
   readonly nickname?: string | undefined;
   /**

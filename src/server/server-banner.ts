@@ -28,11 +28,11 @@ const describeServer = (
   { readOnly }: Options,
 ): BannerDetails => ({
   program: "server",
+  opening: keeperLink && `Open this link to become the keeper. It works once: ${keeperLink}`,
   fields: { residents, webApis, ...(keeperLink && { keeperLink }) },
   lines: [
     ...listResidents(residents),
     ...(webApis.length === 0 ? [] : [`web API    ${webApis.join("  ")}`]),
     ...(readOnly ? ["", "The residents are read-only, so users do not see them."] : []),
-    ...(keeperLink ? ["", "Open this link to become the keeper. It works once:", keeperLink] : []),
   ],
 });

@@ -34,7 +34,8 @@ export const signedOffReason = "the server has stopped";
 /** The close reason when the nara lives in another village from now on. */
 export const movedReason = "this nara has moved to another village, and must start again";
 /** The close reason when a private server does not know the nara. */
-export const privateReason = "this server admits only naras with an invitation";
+export const privateReason =
+  "this server is private, and admits only naras with its village's link";
 /** The close reason when a nara insists on a closed village that does not admit it. */
 export const deadLinkReason = "the village's link no longer works, or the village is full";
 

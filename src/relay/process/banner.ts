@@ -20,6 +20,8 @@ export interface ListeningRelay extends RelayAddresses {
 }
 
 export interface BannerDetails {
+  /** Replaces the line that says where to become a nara. */
+  readonly opening?: string | undefined;
   readonly program: "relay" | "server";
   /** Further lines of the text format. */
   readonly lines?: readonly string[];
@@ -50,7 +52,7 @@ export function addressesOf(
 export function banner(
   { url, plazaAddresses }: RelayAddresses,
   options: Pick<RelayOptions, "host" | "publicUrl" | "lanAddresses" | "logFormat" | "endpoint">,
-  { program, lines = [], fields }: BannerDetails,
+  { program, lines = [], fields, opening }: BannerDetails,
   completeAdvice: CompleteAdvice,
 ): string {
   const running = `The ${program} is running`;
@@ -70,7 +72,7 @@ export function banner(
     "",
     `${running}${where}${publicUrl === undefined ? "." : ` at ${url}`}`,
     "",
-    `Open ${publicUrl ?? url} and you are a nara.`,
+    opening ?? `Open ${publicUrl ?? url} and you are a nara.`,
     `To see how naras gossip and forget, try the lab: ${new URL("lab/", publicUrl ?? url)}`,
     "",
     ...linesForPhones(options.lanAddresses.map((address) => withHost(url, address))),

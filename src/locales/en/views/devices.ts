@@ -19,9 +19,9 @@ export const devices = {
     title: "Add a device",
     onlyThisComputer: (host: string) => `${host} only works on this computer.`,
     useLan: <Part>(command: Part) => [
-      "To use a phone, start the server with ",
+      "To use a phone, add ",
       command,
-      " and open the address it prints.",
+      " to the server's command and open the address it prints.",
     ],
     trust:
       "Only add a device you trust. You can sign it out later, but whoever has copied your nara from it keeps it.",

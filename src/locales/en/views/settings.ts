@@ -4,7 +4,7 @@
 export const me = {
   links: {
     nara: { label: "Profile", meaning: "Personality and latest news" },
-    village: { label: "Village", meaning: "Where you live, or start your own" },
+    village: { label: "Village", meaning: "Where you live, and who with" },
     album: { label: "Album", meaning: "Dreams and keepsakes" },
     notebook: { label: "Notebook", meaning: "A private note" },
     devices: { label: "Devices", meaning: "Where your nara is signed in" },

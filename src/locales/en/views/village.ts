@@ -19,8 +19,8 @@ export const closedVillage = {
     `You're invited. Only its ${members(count)} can see what happens there.`,
   leaves: (name: string) => `You'll leave ${name}.`,
   move: "Move here",
-  welcome: (count: number) =>
-    `Your nara lives here. Only the ${members(count)} can see what happens.`,
+  welcome: "Your nara lives here. Only members can see what happens.",
+  youAreKeeper: "You're the keeper.",
   enter: "Go in",
   linkLetsIn: "Anyone with this link can join.",
   share: "Share the link",

@@ -17,9 +17,9 @@ export const devices: typeof english.devices = {
     title: "Añadir un dispositivo",
     onlyThisComputer: (host) => `${host} solo funciona en este equipo.`,
     useLan: (command) => [
-      "Para usar un teléfono, inicia el servidor con ",
+      "Para usar un teléfono, añade ",
       command,
-      " y abre la dirección que aparezca.",
+      " al comando del servidor y abre la dirección que aparezca.",
     ],
     trust:
       "Añade solo dispositivos de confianza. Podrás cerrar su sesión más adelante, pero quien haya copiado a tu nara desde allí lo conservará.",

@@ -3,7 +3,7 @@ import type * as english from "../../en/views/settings.ts";
 export const me: typeof english.me = {
   links: {
     nara: { label: "Perfil", meaning: "Personalidad y novedades" },
-    village: { label: "Aldea", meaning: "Dónde vives, o funda la tuya" },
+    village: { label: "Aldea", meaning: "Dónde vives, y con quién" },
     album: { label: "Álbum", meaning: "Sueños y recuerdos" },
     notebook: { label: "Cuaderno", meaning: "Una nota privada" },
     devices: { label: "Dispositivos", meaning: "Dónde tienes la sesión abierta" },

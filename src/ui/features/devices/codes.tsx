@@ -89,13 +89,11 @@ export const isOnLoopback = (): boolean => loopbackHost.test(location.hostname);
 /** Explains that a phone cannot open a loopback URL, and how to get a URL that it can open. */
 export const LoopbackNotice = () => {
   const { lacks } = usePage().client;
-  const command = (): string =>
-    lacks("mailboxes") ? "npm start -- relay --lan" : "npm start -- --lan";
   const texts = useViewTexts("devices").add;
   return (
     <p class="notice">
       {texts.onlyThisComputer(location.host)}{" "}
-      {!lacks("mesh") && texts.useLan(<code translate="no">{command()}</code>)}
+      {!lacks("mesh") && texts.useLan(<code translate="no">--lan</code>)}
     </p>
   );
 };

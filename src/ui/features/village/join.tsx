@@ -67,7 +67,9 @@ const Inspected = (props: { readonly code: string }) => {
               when={!village().isHome}
               fallback={
                 <>
-                  <p>{texts.welcome(village().memberCount)}</p>
+                  <p>
+                    {texts.welcome} {view.closedVillage.current?.code && texts.youAreKeeper}
+                  </p>
                   {/* Replacing the history entry also removes the secret from the URL. */}
                   <button type="button" class="primary" onClick={() => replace("home")}>
                     {texts.enter}
