@@ -30,7 +30,10 @@ export interface ConnectionChange {
 }
 
 export interface InMemoryPlaza {
-  readonly plaza: Plaza;
+  readonly plaza: Omit<Plaza, "connect"> & {
+    /** @param name the nara's name, if the client id stands for its device */
+    connect(attempt: PlazaAttempt, name?: string): PlazaLink;
+  };
   /** Everything published and injected so far, oldest first. */
   readonly traffic: readonly PlazaTraffic[];
   /** Makes this the plaza of a village with these residents, which hear everything. */
@@ -202,8 +205,8 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
   return {
     plaza: {
       address: "memory://plaza",
-      connect: (attempt) => {
-        const greeter = addGreeter(attempt.clientId);
+      connect: (attempt, name = attempt.clientId) => {
+        const greeter = addGreeter(name);
         const member: PlazaMember = { attempt, filters: new Set(), greeter, life: "opening" };
         afterLatency(() => admit(member));
         return linkOf(member);

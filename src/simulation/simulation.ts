@@ -80,7 +80,7 @@ export function createSimulation(settings: SimulationSettings): Simulation {
       random: seed === undefined ? createSeededRandom(node) : random.fork(node),
       plaza: {
         ...plaza.plaza,
-        connect: (attempt) => plaza.plaza.connect({ ...attempt, clientId: node }),
+        connect: (attempt) => plaza.plaza.connect({ ...attempt, clientId: node }, attempt.clientId),
       },
       mesh: meshIp === undefined ? noMesh : mesh.join(meshIp),
       log: () => {},

@@ -156,9 +156,9 @@ test("a padded page of a changes feed ends the poll", async () => {
     );
   });
   await scene.network.clock.pass({ minutes: 5 });
-  // Carol polls eve three times at startup, and she and bob then once or twice each.
+  // Carol polls eve three times at startup. She and bob then ask for kept postcards, and poll once or twice each.
   expect(pages).toBeGreaterThan(0);
-  expect(pages).toBeLessThanOrEqual(7);
+  expect(pages).toBeLessThanOrEqual(9);
 });
 
 test("a nara that never responds is abandoned after a few timeouts", async () => {

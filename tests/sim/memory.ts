@@ -21,6 +21,7 @@
  * | in a village, a trace at the end of its day | promise 13 |
  * | an event from before it connected, which is older than the latest 500 interactions that a resident had for it then | a page's window |
  */
+import { isPostKind } from "../../src/nara/events/service-event.ts";
 import { isDeepStrictEqual } from "node:util";
 import type { Personality } from "../../src/nara/base/appearance.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
@@ -149,7 +150,7 @@ export function createMemoryJudge(
     for (const nara of naras) {
       const ledger = ledgerOf(nara);
       if (!truth.historyOf(nara.name).storesServiceEvents) {
-        if (ledger.ofKind("service").length > 0)
+        if (ledger.ofKind("service").some(({ payload }) => !isPostKind(payload.kind)))
           report("stored-event", `${nara.name} stores events of an unknown kind`);
         continue;
       }

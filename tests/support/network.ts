@@ -11,7 +11,6 @@ import type {
   ErasedNaras,
   Log,
   MeshTransport,
-  Plaza,
 } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { HostInfo, MemoryProfile } from "../../src/nara/identity/host.ts";
@@ -35,7 +34,7 @@ export const realCrypto = createServerCrypto(createNodeCrypto(createSystemClock(
 
 export interface JoinOptions {
   readonly seed?: string;
-  readonly plaza?: Plaza;
+  readonly plaza?: InMemoryPlaza["plaza"];
   readonly erasures?: ErasedNaras;
   readonly isBlocked?: (...namesOrKeys: readonly string[]) => boolean;
   readonly meshIp?: string;
@@ -164,7 +163,8 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
             ...(isBlocked && { isBlocked }),
             plaza: {
               ...plaza,
-              connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),
+              connect: (attempt) =>
+                plaza.connect({ ...attempt, clientId: device }, attempt.clientId),
             },
             mesh: {
               ...(wrapMesh?.(ports.mesh) ?? ports.mesh),
