@@ -21,12 +21,13 @@
  * | in a village, a trace at the end of its day | promise 13 |
  * | an event from before it connected, which is older than the latest 500 interactions that a resident had for it then | a page's window |
  */
-import { isPostKind } from "../../src/nara/events/service-event.ts";
+
 import { isDeepStrictEqual } from "node:util";
 import type { Personality } from "../../src/nara/base/appearance.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import { isReconnect } from "../../src/nara/events/presence.ts";
+import { isPostKind } from "../../src/nara/events/service-event.ts";
 import { isHeartbeat, type SocialPayload } from "../../src/nara/events/social.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../../src/nara/events/sync-event.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";

@@ -143,7 +143,14 @@ const skippedCommands = new Set([
   ...["subscribePush", "renewPush", "unsubscribePush", "setFocused", "setPreferences"],
   ...["addSite", "removeSite", "showNicknameOnSites"],
   // They need a closed village, where nobody is a stranger.
-  ...["foundVillage", "inspectVillage", "joinVillage", "moveToOpenVillage", "manageVillage", "pinPostcard"],
+  ...[
+    "foundVillage",
+    "inspectVillage",
+    "joinVillage",
+    "moveToOpenVillage",
+    "manageVillage",
+    "pinPostcard",
+  ],
   ...["markPostcardsRead", "stampPostcard", "withdrawPostcard"],
   ...["markRead", "markPatsRead", "markGesturesRead", "answerPostcard", "dismissDream"],
   ...["writeLetter", "sendDream", "greetFriend", "playWithFriend"],
