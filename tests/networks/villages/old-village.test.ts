@@ -5,7 +5,7 @@ import { runAgeing } from "../../sim/ageing/ageing.ts";
 test("where residents entertain all day, regulars keep their events, and earn more clout", async () => {
   const { findings, counts, highestClout } = await runAgeing(
     {
-      seed: 1,
+      seed: 2,
       village: "busy",
       days: 0.25,
       roundMinutes: 90,
