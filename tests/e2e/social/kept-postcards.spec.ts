@@ -29,7 +29,10 @@ test("a newcomer is led to a first postcard, which somebody reads and stamps lat
   await using other = await browser.newContext({ viewport });
   const reader = await other.newPage();
   await reader.goto(`${server.url}/post?week`);
-  const card = reader.getByRole("listitem").filter({ hasText: "Ana" });
+  // A resident's welcome may name Ana too.
+  const card = reader
+    .getByRole("listitem")
+    .filter({ has: reader.getByRole("link", { name: "Ana" }) });
   await expect(card).toContainText("A postcard from a stranger", { timeout: 30_000 });
   await expect(card).toContainText("new");
   await card.locator(".unfold").click();
