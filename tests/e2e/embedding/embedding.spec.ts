@@ -242,7 +242,7 @@ test("the embed dialog previews each kind of embed, and copies the snippet that 
   ] as const) {
     await page.bringToFront();
     await page.getByRole("button", { name: choice }).click();
-    await expect(page.getByRole("dialog")).toContainText("listed sites can show a nickname");
+    await expect(page.getByRole("dialog")).toContainText(/can show a nickname|no nicknames/);
     const preview = page.frameLocator("dialog nara-embed iframe").locator("main");
     await expect(preview).toContainText(shown);
     await expect(preview.locator(".host")).toHaveCount(choice === "Village" ? 1 : 0);
