@@ -155,6 +155,10 @@ for (const engineName of engineNames) {
         website.html = `<style>html { ${scheme}; background: rgb(${background}) }</style>${snippet}`;
         await reader.reload();
         await scrollToEmbed(reader);
+        // WebKit's screenshot waits for a repaint, and a nara at home may stand still.
+        await reader.evaluate(
+          `void document.body.animate({ color: ["red", "blue"] }, { duration: 500, iterations: Infinity })`,
+        );
         await expect
           .poll(() => coloursOfEmbed(reader), `${scheme} ${background}`)
           .toEqual({ corner: background, middle: expect.not.arrayContaining([...background]) });
