@@ -109,8 +109,8 @@ test("a private server keeps its users, and gives an outsider no name, plaza or 
 
   const relay = await start(...data, "--private", "--plaza-tcp", "off");
   const printed = parseVillageCode(relay.server.stdout())!.code;
-  expect((await relay.handshake("mallory", anywhere)).outcome).toContain("invitation");
-  expect((await relay.handshake("mallory")).outcome).toContain("invitation");
+  expect((await relay.handshake("mallory", anywhere)).outcome).toContain("is private");
+  expect((await relay.handshake("mallory")).outcome).toContain("is private");
   const ana = await readVillage(relay, "ana");
   expect(ana.village).toMatchObject({ isPrivate: true, code: null });
   expect(await ana.client.findOwners!(["mallory"])).toEqual([]);
@@ -123,7 +123,7 @@ test("a private server keeps its users, and gives an outsider no name, plaza or 
     expect((await fetch(`${relay.server.url}${path}`)).status, path).toBeGreaterThan(400);
 
   await relay.join("keeper", withLink(printed));
-  expect((await relay.handshake("mallory", withLink(printed))).outcome).toContain("invitation");
+  expect((await relay.handshake("mallory", withLink(printed))).outcome).toContain("is private");
   const { village } = await readVillage(relay, "keeper");
   const bot = await createNara({ server: relay.server.url, village: village.code! });
   onTestFinished(bot.stop);
