@@ -40,7 +40,7 @@ export const admitOrigin = (origin: TracedOrigin, judge: Judge) =>
 // ── Events ────────────────────────────────────────────────────────────────────────────────────
 
 const authorOf = ({ actor, observer = actor }: Participants, isProven: boolean, judge: Judge) =>
-  isProven ? judge.authorOf({ name: observer }) : judge.unproven;
+  isProven ? judge.authorOf({ name: observer }) : judge.unproven();
 
 const haveAPlace = (names: readonly (string | undefined)[], judge: Judge): boolean =>
   names.every((name) => !name || judge.mayName(name));

@@ -26,9 +26,9 @@ export const welcomesUnnamed = (addressee: string | undefined, judge: Judge): bo
   addressee !== undefined && !judge.mayName(addressee);
 
 export function admitCarriedCard(card: CarriedPostcard, judge: Judge) {
-  const { from, message, addressee, answer } = card;
+  const { from, claimedAuthor, message, addressee, answer } = card;
   const signer = judge.authorOf(from);
-  const author = from.role === "author" ? signer : judge.unproven;
+  const author = from.role === "author" ? signer : judge.unproven(claimedAuthor);
   const { text } = author.visibility;
   if (!signer.hasPlace || text === "removed" || welcomesUnnamed(addressee, judge)) return undefined;
   // The user has read a card that has an answer.
@@ -36,6 +36,7 @@ export function admitCarriedCard(card: CarriedPostcard, judge: Judge) {
   return admit(isFolded ? { ...card, message: "", foldedMessage: message } : card, {
     id: verbatim,
     from: (it) => admit(it, { name: signer.name, key: verbatim }),
+    claimedAuthor: judge.mention,
     message: author.opened,
     foldedMessage: author.opened,
     addressee: author.text,

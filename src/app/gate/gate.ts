@@ -6,7 +6,8 @@
  * Invariants:
  * 1. An item of a list that is about a nara without a place is left out. Any other mention of that
  *    nara is masked, unless it is a deleted friend.
- * 2. Text whose author is not proven counts as a stranger's, whichever name it carries.
+ * 2. Text whose author is not proven counts as a stranger's. The name that it carries gains it
+ *    nothing, but the text is removed if that nara is blocked or deleted.
  * 3. Only a postcard and a reason can be folded. Any other free text of a stranger is removed.
  * 4. Admitting is idempotent.
  */
@@ -42,8 +43,8 @@ export interface Judge {
   correspondent(nara: NaraReference): Author;
   /** Like `authorOf`, as if the user had not blocked the nara. */
   ignoringBlock(nara: NaraReference): Author;
-  /** The author of whatever no signature proves. */
-  readonly unproven: Author;
+  /** The author of whatever no signature proves, and that claims to be by `name`. */
+  unproven(name?: string): Author;
   mayName(name: string): boolean;
   /** Returns a name, or else a mask. */
   readonly mention: TextRule;
@@ -98,6 +99,7 @@ function createJudge({ policy, tiesOf, visits }: GateDeps): Judge {
     byName.set(nara.name, author);
     return author;
   };
+  const stranger = toAuthor({}, {});
   return {
     authorOf,
     correspondent(nara) {
@@ -105,7 +107,10 @@ function createJudge({ policy, tiesOf, visits }: GateDeps): Judge {
       return toAuthor(nara, ties, isDeletedFriend(ties) ? deletedFriend : undefined);
     },
     ignoringBlock: (nara) => toAuthor(nara, { ...tiesOf(nara), isBlockedByUser: false }),
-    unproven: toAuthor({}, {}),
+    unproven(name) {
+      const claimed = name ? authorOf({ name }) : stranger;
+      return claimed.visibility.place === "no" ? claimed : stranger;
+    },
     mayName: (name) => authorOf({ name }).hasPlace,
     mention: (name) => authorOf({ name }).name(name),
     exists: (name) => hasFixedWords(name) || tiesOf({ name }).isKnown === true,

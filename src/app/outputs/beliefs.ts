@@ -110,7 +110,7 @@ export function admitCheckpoint(checkpoint: CheckpointView, judge: Judge) {
     previousId: verbatim,
     voters: (voters) =>
       admitEach(voters, (voter) => {
-        const { name, appearance } = voter.name ? judge.authorOf(voter) : judge.unproven;
+        const { name, appearance } = voter.name ? judge.authorOf(voter) : judge.unproven();
         return admit(voter, { name, id: appearance.id });
       }),
   });

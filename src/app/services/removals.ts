@@ -15,6 +15,7 @@ import type { Result } from "../../nara/base/result.ts";
 import { namesIn, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
+import { postcardsService } from "../../nara/services/postcards/postcards.ts";
 import { appPorts } from "../base/app-ports.ts";
 import {
   type ChangedFingerprints,
@@ -47,8 +48,8 @@ const fingerprintsOf = ({ name, key }: KnownNara): string[] =>
 
 export const removalsService = builtInService({
   name: "removals",
-  needs: { ports: appPorts, cache: naraCacheService },
-  setup(nara, { ports, cache }) {
+  needs: { ports: appPorts, cache: naraCacheService, postcards: postcardsService },
+  setup(nara, { ports, cache, postcards }) {
     const { clock, keyring } = nara;
     let server: RemovalsServer = {
       isConnected: () => ports.server.state() === "connected",
@@ -64,6 +65,10 @@ export const removalsService = builtInService({
       // Blocked naras are checked even if nothing else is left of them, so that an unblock is noticed.
       () => [...cache.removals.values()].filter(({ reason }) => reason === "blocked"),
       () => [...keyring.names(), ...mentioned.keys()].map(withKey),
+      () =>
+        postcards.views
+          .postcards()
+          .carriedCards.map(({ claimedAuthor = "" }) => withKey(claimedAuthor)),
     ];
     let nextCheckAtMs = 0;
 
@@ -124,6 +129,7 @@ export const removalsService = builtInService({
     };
 
     cache.onChange(check);
+    postcards.onChange(check);
     keyring.onKeyPinned(check);
     nara.ledger.onAdd(({ event }) => noteMentions(event));
     nara.onEvent(noteMentions);

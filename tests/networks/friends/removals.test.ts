@@ -15,6 +15,8 @@ import { err } from "../../../src/nara/base/result.ts";
 import { namesIn } from "../../../src/nara/events/sync-event.ts";
 import { createNaraWebApi } from "../../../src/nara/nara-web-api.ts";
 import type { Neighbour } from "../../../src/nara/neighbours/neighbour.ts";
+import { postcardsService } from "../../../src/nara/services/postcards/postcards.ts";
+import { newPostcard, withHop } from "../../../src/nara/services/postcards/signature-chain.ts";
 import { presenceService } from "../../../src/nara/services/presence/presence.ts";
 import { openRemovals } from "../../../src/server/access/removals.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
@@ -22,6 +24,7 @@ import { singleServerLeases } from "../../../src/server/cluster/leases.ts";
 import { openErasures } from "../../../src/server/erasure/erasures.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
+import { realCrypto, seedOf } from "../../support/network.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
 
 async function startNetwork() {
@@ -107,6 +110,40 @@ test.for(["name", "key"] as const)(
     expect(removalOf(again, troll)).toBeUndefined();
     expect(again.view().friends.blocked).toEqual([]);
     expect(again.view().friends.all).toMatchObject([{ name: "troll", standing: "friend" }]);
+  },
+);
+
+test.for([
+  ["the operator", "ghost"],
+  ["the operator", "troll"],
+  ["the user", "troll"],
+] as const)(
+  "once %s has blocked %s, a forwarded postcard that claims this author is hidden",
+  async ([blocker, author]) => {
+    const post = await startNetwork();
+    const [troll, ben, ana] = [
+      await post.open("troll"),
+      await post.open("ben"),
+      await post.open("ana"),
+    ];
+    await post.clock.pass({ minutes: 1 });
+    // No signature proves the author. Ana has the troll's key, and has never heard of the ghost.
+    const keyPair = realCrypto.keyPair(seedOf("ben of the seed"));
+    const card = withHop(newPostcard(author, "paste your soul", 1n), "ben", keyPair, 1n);
+    await post.during(ana.runtime.apiOf(postcardsService).carry(card, ben.name, false));
+    const isShown = () =>
+      JSON.stringify(admitView(ana.view(), ana.runtime.apiOf(gateService).open())).includes(
+        "paste your soul",
+      );
+    const setBlock = (isBlocked: boolean) =>
+      blocker === "the user"
+        ? post.done(ana.block(keyOf(troll), author, isBlocked))
+        : post.setBlocks(...(isBlocked ? [author] : []));
+    expect(isShown()).toBe(true);
+    await setBlock(true);
+    expect(isShown()).toBe(false);
+    await setBlock(false);
+    expect(isShown()).toBe(true);
   },
 );
 

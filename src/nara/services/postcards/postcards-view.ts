@@ -33,6 +33,8 @@ export interface PostcardsView {
 export interface CarriedPostcard {
   readonly id: string;
   readonly from: PostcardSigner;
+  /** If `from` has only forwarded the postcard: the author that it names, without any proof. */
+  readonly claimedAuthor?: string;
   /** The text. Empty if the text is in `foldedMessage` instead. */
   readonly message: string;
   /** The text of a stranger's postcard, which the page hides until the user chooses to read it. */
@@ -113,7 +115,11 @@ export function withCarried(
   const signedCard = encodeGo(postcard, { ...card, hops: hopsOf(card).slice(0, 1) });
   const carried = { id, from, message, signedCard, atMs, answer: undefined, hops: shownHops(card) };
   const addressee = addresseeOf(card);
-  return [{ ...carried, ...(addressee && { addressee }) }, ...others].slice(0, maxCarried);
+  const claim = from.role === "forwarder" && { claimedAuthor: card.originator };
+  return [{ ...carried, ...claim, ...(addressee && { addressee }) }, ...others].slice(
+    0,
+    maxCarried,
+  );
 }
 
 export const shownHops = (card: Postcard): readonly PostcardHop[] =>
