@@ -13,6 +13,7 @@ import { giverOf, pointsFrom } from "../app/services/own-clout/opinions.ts";
 import { distances } from "../app/services/recall/details.ts";
 import { weighEvents } from "../app/services/recall/explanations.ts";
 import type { Aura, OnlineState } from "../nara/base/appearance.ts";
+import type { NaraName, TextBy } from "../nara/base/authorship.ts";
 import { detach } from "../nara/base/listeners.ts";
 import { secondsOf } from "../nara/base/nanoseconds.ts";
 import { err, ok } from "../nara/base/result.ts";
@@ -35,9 +36,9 @@ import { presenceService } from "../nara/services/presence/presence.ts";
  * @category View
  */
 export interface NaraBeliefs {
-  readonly name: string;
+  readonly name: NaraName;
   /** The name that its owner has chosen, or "". */
-  readonly nickname: string;
+  readonly nickname: TextBy<"subject">;
   /** `OFFLINE` after a chau, and `MISSING` after a long silence. */
   readonly online: OnlineState | undefined;
   readonly firstSeenAtMs: number | undefined;

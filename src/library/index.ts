@@ -76,6 +76,7 @@ export type {
   OnlineState,
   Personality,
 } from "../nara/base/appearance.ts";
+export type { NaraName, TextBy } from "../nara/base/authorship.ts";
 export type { DropReason } from "../nara/base/drops.ts";
 export type { Failure, StorageError } from "../nara/base/failure.ts";
 export type {

@@ -37,7 +37,7 @@ test("a query, a stream and a projection see the same typed events", async () =>
   const found = ann.events({ types: ["wave"], kinds: ["social"], nara: bob.name });
   const expected = { type: "wave", actor: bob.name, target: ann.name, verification: "signed" };
   expect(found).toMatchObject([expected, expected]);
-  expectTypeOf(found[0]!.target).toEqualTypeOf<string>();
+  expectTypeOf(found[0]!.target).toExtend<string>();
   expect(ann.events({ types: ["wave"], sinceMs: found[1]!.atMs })).toEqual([found[1]]);
   expect([ann.events({ nara: "zoe" }), ann.events({ kinds: ["chau"] })]).toEqual([[], []]);
   expect(counts).toEqual([1, 2]);

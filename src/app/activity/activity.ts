@@ -2,6 +2,7 @@
  * Activities say what has happened around a nara, as typed facts without any wording. The diary,
  * the scenes, the log, the lab, the embeds and the library all consume them.
  */
+import type { NaraName } from "../../nara/base/authorship.ts";
 import type { EventFacts, Participants } from "../../nara/events/event-facts.ts";
 import type { EventKindName } from "../../nara/events/sync-event.ts";
 import type {
@@ -54,7 +55,7 @@ export type ServiceFacts = Participants &
         /** The journey of the actor's postcard, as others tell it. The observer vouches for `state`. */
         readonly type: "postcard";
         /** The known carriers. Their order is not a route, because their clocks differ. */
-        readonly carriers: readonly string[];
+        readonly carriers: readonly NaraName[];
         readonly state: "travelling" | "home" | "lost";
       }
     | { readonly type: "postcard-home"; readonly card: CompletedPostcard }
@@ -70,7 +71,7 @@ export type ServiceFacts = Participants &
     | {
         /** The actor's zine has brought news of a tease between two other naras. */
         readonly type: "zine";
-        readonly rumour: { readonly actor: string; readonly target: string };
+        readonly rumour: { readonly actor: NaraName; readonly target: NaraName };
       }
     | {
         readonly type: "letter";

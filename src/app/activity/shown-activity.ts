@@ -17,6 +17,7 @@ import {
   admitEach,
   type Rules,
   type TextRule,
+  unchecked,
   verbatim,
   verbatimIn,
   withFields,
@@ -29,7 +30,7 @@ import { admitCarriedCard, admitOwnCard, knownStamp } from "./shown-postcards.ts
 const admitMail = verbatimIn("friendKey", "id");
 
 /** The sender chooses the id of an event until it is verified. */
-export const eventId: TextRule = (id) => (/^[\da-f]+$/.test(id) ? verbatim(id) : nothing);
+export const eventId: TextRule<never> = (id) => (/^[\da-f]+$/.test(id) ? verbatim(id) : nothing);
 
 export const mentionEach = (names: readonly string[], judge: Judge) =>
   admitEach(names, (name) => (name ? judge.mention(name) : nothing));
@@ -65,7 +66,7 @@ const factRules = (author: Author, isProven: boolean, judge: Judge): Rules<Event
   target: judge.mention,
   observer: judge.mention,
   // `withFoldedReason` has replaced it.
-  reason: verbatim,
+  reason: unchecked,
   foldedReason: author.opened,
   stamp: knownStamp,
   via: author.matching(/^(zine|mesh|ping|sync)$/),

@@ -10,7 +10,7 @@ import type { Judge } from "../gate/gate.ts";
 import { admit, admitEach, type TextRule, verbatim } from "../gate/shown.ts";
 
 /** Only the next carrier signs a hop's stamp, so anybody may have written it. */
-export const knownStamp: TextRule = (stamp) =>
+export const knownStamp: TextRule<"anybody"> = (stamp) =>
   verbatim<string>(stamps.find((known) => known === stamp) ?? stamps[0]);
 
 const admitHops = (hops: readonly PostcardHop[], judge: Judge) =>
@@ -27,7 +27,7 @@ export const welcomesUnnamed = (addressee: string | undefined, judge: Judge): bo
 
 export function admitCarriedCard(card: CarriedPostcard, judge: Judge) {
   const { from, claimedAuthor, message, addressee, answer } = card;
-  const signer = judge.authorOf(from);
+  const signer = judge.authorIn(card, "from");
   const author = from.role === "author" ? signer : judge.unproven(claimedAuthor);
   const { text } = author.visibility;
   if (!signer.hasPlace || text === "removed" || welcomesUnnamed(addressee, judge)) return undefined;
@@ -39,7 +39,7 @@ export function admitCarriedCard(card: CarriedPostcard, judge: Judge) {
     claimedAuthor: judge.mention,
     message: author.opened,
     foldedMessage: author.opened,
-    addressee: author.text,
+    addressee: (name) => author.text(judge.mention(name)),
     signedCard: verbatim,
     answer: verbatim,
     hops: (hops) => admitHops(hops, judge),

@@ -1,5 +1,6 @@
 /** The rules of rock-paper-scissors. This file has no imports, so that pages can use it. */
 
+import type { NaraName } from "../../nara/base/authorship.ts";
 export const hands = ["rock", "paper", "scissors"] as const;
 /**
  * A hand in rock-paper-scissors.
@@ -15,7 +16,7 @@ export type Hand = (typeof hands)[number];
  * @category Nara
  */
 export interface GameResult {
-  readonly name: string;
+  readonly name: NaraName;
   readonly mine: Hand;
   /** Undefined if the opponent forfeited by not revealing the hand that it had committed to. */
   readonly theirs: Hand | undefined;

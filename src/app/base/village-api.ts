@@ -1,7 +1,7 @@
 /** The methods of the server API (server-api.ts) for closed villages, and for moving between villages. */
 
 import * as v from "valibot";
-import { keySchema } from "../../nara/base/schemas.ts";
+import { keySchema, textBy } from "../../nara/base/schemas.ts";
 import { appearanceEntries } from "../../nara/identity/appearance-schema.ts";
 import { timeSchema } from "./schemas.ts";
 
@@ -9,12 +9,12 @@ import { timeSchema } from "./schemas.ts";
 export const maxMembers = 100;
 
 const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
-const nara = v.object({ name: v.string(), key: keySchema });
+const nara = v.object({ name: textBy("named"), key: keySchema });
 const code = v.object({ code: text(64) });
 
 const memberSchema = v.object({
   ...nara.entries,
-  nickname: v.string(),
+  nickname: textBy("subject"),
   /** Absent until the residents have met the member. */
   appearance: v.optional(v.object(appearanceEntries)),
   /** The beginning of the day (UTC). */
@@ -26,7 +26,7 @@ const memberSchema = v.object({
 export const pinnedSchema = v.object({
   id: v.string(),
   from: nara,
-  message: v.string(),
+  message: textBy("from"),
   atMs: timeSchema,
 });
 
@@ -48,8 +48,8 @@ const villageSchema = v.object({
       reporter: nara,
       reported: nara,
       isProven: v.boolean(),
-      text: v.string(),
-      comment: v.string(),
+      text: textBy("reported"),
+      comment: textBy("reporter"),
     }),
   ),
 });

@@ -2,30 +2,43 @@
 
 import type { Appearance } from "../../nara/base/appearance.ts";
 import { cleanText } from "../../nara/codec/written-text.ts";
-import { admit, type Rules, type TextRule, verbatim } from "./shown.ts";
+import { admit, type Rules, type TextRule, unchecked, verbatim } from "./shown.ts";
 import type { Visibility } from "./standing.ts";
 
 /** The nara that has written a text, or to which a name belongs. */
-export interface Author extends ReturnType<typeof textRulesOf> {
+export interface Author<Writer extends string = "subject"> extends TextRules<Writer> {
   /** Whether it may be named. An item of a list that is about any other nara is left out. */
   readonly hasPlace: boolean;
   /** Returns its name, or else a mask. */
-  readonly name: TextRule;
+  readonly name: TextRule<"named">;
+}
+
+export interface TextRules<Writer extends string> {
+  readonly visibility: Visibility;
+  readonly nickname: TextRule<Writer>;
+  /** Returns free text only if it may be shown unfolded. */
+  readonly text: TextRule<Writer>;
+  /** Returns free text unless it must be removed. Use it for text that is behind a tap, or was read. */
+  readonly opened: TextRule<Writer>;
+  readonly matching: (form: RegExp) => TextRule<Writer>;
+  readonly emoji: TextRule<Writer>;
+  readonly appearance: Rules<Appearance>;
 }
 
 export const nothing = verbatim<string>("");
 
-export function textRulesOf(visibility: Visibility) {
+export function textRulesOf(visibility: Visibility): TextRules<string> {
   const { place, showsNickname, text: treatment } = visibility;
-  const onlyIf = (isAllowed: boolean): TextRule => (isAllowed ? verbatim : () => nothing);
+  const onlyIf = (isAllowed: boolean): TextRule<string> => (isAllowed ? unchecked : () => nothing);
   /** For a fixed format, such as an id. Unless free text may be shown, what does not fit is removed. */
   const formed =
-    (toForm: (text: string) => string): TextRule =>
+    (toForm: (text: string) => string): TextRule<string> =>
     (text) =>
-      verbatim(treatment === "shown" ? cleanText(text) : toForm(text));
-  const matching = (form: RegExp): TextRule => formed((text) => (form.test(text) ? text : ""));
-  const colour: TextRule = (text) =>
-    place !== "no" && /^#[\da-f]{6}$/i.test(text) ? verbatim(text) : nothing;
+      unchecked(treatment === "shown" ? cleanText(text) : toForm(text));
+  const matching = (form: RegExp): TextRule<string> =>
+    formed((text) => (form.test(text) ? text : ""));
+  const colour: TextRule<string> = (text) =>
+    place !== "no" && /^#[\da-f]{6}$/i.test(text) ? unchecked(text) : nothing;
   const appearance: Rules<Appearance> = {
     id: place === "no" ? () => nothing : matching(/^[1-9A-HJ-NP-Za-km-z]{42,44}$/),
     aura: (aura) => admit(aura, { primary: colour, secondary: colour }),
@@ -33,9 +46,7 @@ export function textRulesOf(visibility: Visibility) {
   return {
     visibility,
     nickname: onlyIf(showsNickname),
-    /** Returns free text only if it may be shown unfolded. */
     text: onlyIf(treatment === "shown"),
-    /** Returns free text unless it must be removed. Use it for text that is behind a tap, or was read. */
     opened: onlyIf(treatment !== "removed"),
     matching,
     emoji: formed((text) =>

@@ -1,7 +1,7 @@
 /**
  * The gate applies standing.ts to everything that leaves a nara for a page, an embed or a program.
- * It says who may be named, and hands out each nara's rules as an `Author`. The code that knows a
- * record says who wrote which of its fields (app/outputs), and shown.ts checks that none is missed.
+ * It says who may be named, and hands out each nara's rules as an `Author`. A record's type
+ * says who wrote which of its fields, app/outputs applies their rules, and shown.ts checks that.
  *
  * Invariants:
  * 1. An item of a list that is about a nara without a place is left out. Any other mention of that
@@ -17,8 +17,8 @@ import {
   isValidPeerName,
   isVillageResidentName,
 } from "../../nara/identity/names.ts";
-import { type Author, textRulesOf } from "./author.ts";
-import { type TextRule, verbatim } from "./shown.ts";
+import { type Author, type TextRules, textRulesOf } from "./author.ts";
+import { type TextRule, unchecked } from "./shown.ts";
 import {
   deletedFriend,
   isFamiliar,
@@ -39,15 +39,17 @@ export interface Gate {
 
 export interface Judge {
   authorOf(nara: NaraReference): Author;
+  /** Returns the author of the texts that a record ascribes to the nara in one of its fields. */
+  authorIn<Field extends string>(record: Record<Field, NaraReference>, field: Field): Author<Field>;
   /** Like `authorOf`, for cards and letters, which the user keeps of a deleted friend. */
   correspondent(nara: NaraReference): Author;
-  /** Like `authorOf`, as if the user had not blocked the nara. */
-  ignoringBlock(nara: NaraReference): Author;
+  /** Returns a judge that decides as if the user had blocked nobody. */
+  ignoringBlocks(): Judge;
   /** The author of whatever no signature proves, and that claims to be by `name`. */
-  unproven(name?: string): Author;
+  unproven(name?: string): Author<string>;
   mayName(name: string): boolean;
   /** Returns a name, or else a mask. */
-  readonly mention: TextRule;
+  readonly mention: TextRule<"named">;
   /** Returns whether a name is that of a known nara, or has only words from the fixed lists. */
   exists(name: string): boolean;
   standingOf(nara: NaraReference): Standing;
@@ -77,23 +79,24 @@ function mayName(name: string | undefined, { place }: Visibility): boolean {
   return place === "if-generated" ? hasFixedWords(name) : isValidPeerName(name);
 }
 
-function createJudge({ policy, tiesOf, visits }: GateDeps): Judge {
+function createJudge(deps: GateDeps): Judge {
+  const { policy, tiesOf, visits } = deps;
   const currentPolicy = policy();
-  const rules = new Map<Visibility, ReturnType<typeof textRulesOf>>();
+  const rules = new Map<Visibility, TextRules<string>>();
   const toAuthor = (
     { name }: NaraReference,
     ties: Ties,
     visibility = visibilityOf(standingOf(ties), currentPolicy),
-  ): Author => {
+  ): Author<string> => {
     const textRules = rules.get(visibility) ?? textRulesOf(visibility);
     rules.set(visibility, textRules);
     const hasPlace = mayName(name, visibility);
     const isNamed = hasPlace || isDeletedFriend(ties);
-    return { hasPlace, name: (text) => verbatim(isNamed ? text : maskedName), ...textRules };
+    return { hasPlace, name: (text) => unchecked(isNamed ? text : maskedName), ...textRules };
   };
   /** The same names recur in one pass. */
-  const byName = new Map<string, Author>();
-  const authorOf = (nara: NaraReference): Author => {
+  const byName = new Map<string, Author<string>>();
+  const authorOf = (nara: NaraReference): Author<string> => {
     if (nara.key || nara.name === undefined) return toAuthor(nara, tiesOf(nara));
     const author = byName.get(nara.name) ?? toAuthor(nara, tiesOf(nara));
     byName.set(nara.name, author);
@@ -102,11 +105,13 @@ function createJudge({ policy, tiesOf, visits }: GateDeps): Judge {
   const stranger = toAuthor({}, {});
   return {
     authorOf,
+    authorIn: (record, field) => authorOf(record[field]),
     correspondent(nara) {
       const ties = tiesOf(nara);
       return toAuthor(nara, ties, isDeletedFriend(ties) ? deletedFriend : undefined);
     },
-    ignoringBlock: (nara) => toAuthor(nara, { ...tiesOf(nara), isBlockedByUser: false }),
+    ignoringBlocks: () =>
+      createJudge({ ...deps, tiesOf: (nara) => ({ ...tiesOf(nara), isBlockedByUser: false }) }),
     unproven(name) {
       const claimed = name ? authorOf({ name }) : stranger;
       return claimed.visibility.place === "no" ? claimed : stranger;

@@ -3,11 +3,14 @@
  *
  * Invariants:
  * 1. What leaves a nara is `Admitted`: it has `Shown` wherever it had a string.
- * 2. Only an `Author` turns another nara's name or text into `Shown`. `verbatim` is for all else.
+ * 2. Another nara's name or text says in its type who has chosen it (nara/base/authorship.ts). Only
+ *    that `Author` turns it into `Shown`. `verbatim` is for all else, and does not accept it.
  * 3. So a record needs a rule for each field that can hold a string, at any depth, and a missing rule
  *    does not compile. No record is keyed by names, because a key cannot be admitted.
  * 4. Admitting returns the same object where it changes nothing.
  */
+
+import type { TextBy } from "../../nara/base/authorship.ts";
 
 declare const isShown: unique symbol;
 
@@ -28,7 +31,10 @@ export type Admitted<Value> = Value extends string
           : { [Field in keyof Value]: Admitted<Value[Field]> }
         : Value;
 
-export type TextRule = (text: string) => Shown;
+export type TextRule<Writer extends string = "subject"> = (text: TextBy<Writer>) => Shown;
+
+/** A text that no other nara has chosen. */
+type OwnText = TextBy<never>;
 
 /** Distributive versions of `keyof` and of indexed access. */
 type FieldOf<Value> = Value extends unknown ? keyof Value : never;
@@ -45,15 +51,18 @@ export type Rules<Value, Context extends readonly unknown[] = []> = {
 };
 
 /** Admits a text that no other nara has written: the user's own, our code, or a key that is never shown as words. */
-export const verbatim = <Text extends string | null>(text: Text) => text as Admitted<Text>;
+export const verbatim = <Text extends OwnText | null>(text: Text) => text as Admitted<Text>;
+
+/** Admits anything. It is for the rules themselves, and each other use says why it is safe. */
+export const unchecked = <Value>(value: Value) => value as Admitted<Value>;
 
 /** The names of the fields that can hold a string, at any depth. */
 type TextField<Value, Field = "item"> = [Value] extends [Admitted<Value>]
   ? never
   : Value extends string
-    ? string extends Value
+    ? Value extends OwnText
       ? Field
-      : never
+      : { needsAuthor: Field }
     : Value extends readonly (infer Item)[]
       ? TextField<Item, Field>
       : { [Key in keyof Value]-?: TextField<NonNullable<Value[Key]>, Key> }[keyof Value];

@@ -18,7 +18,7 @@ export const admitClosedVillage = (view: ClosedVillageView, judge: Judge) =>
         code: verbatim,
         members: (all) => admitEach(all, (member) => admitMember(member, village, judge)),
         pinned(card) {
-          const author = judge.authorOf(card.from);
+          const author = judge.authorIn(card, "from");
           const from = (it: typeof card.from) => admit(it, { name: author.name, key: verbatim });
           return author.hasPlace
             ? admit(card, { id: verbatim, from, message: author.opened })
@@ -28,8 +28,8 @@ export const admitClosedVillage = (view: ClosedVillageView, judge: Judge) =>
         reports: (all) =>
           admitEach(all, (report) => {
             const [reporter, reported] = [
-              judge.ignoringBlock(report.reporter),
-              judge.ignoringBlock(report.reported),
+              judge.ignoringBlocks().authorIn(report, "reporter"),
+              judge.ignoringBlocks().authorIn(report, "reported"),
             ];
             return admit(report, {
               id: verbatim,
@@ -48,7 +48,7 @@ function admitMember(
   { code }: ClosedVillage,
   judge: Judge,
 ) {
-  const author = code === null ? judge.authorOf(member) : judge.ignoringBlock(member);
+  const author = (code === null ? judge : judge.ignoringBlocks()).authorOf(member);
   if (!author.hasPlace) return undefined;
   return admit(member, {
     key: verbatim,

@@ -2,7 +2,15 @@
 
 import type { Author } from "../gate/author.ts";
 import type { Judge } from "../gate/gate.ts";
-import { admit, admitEach, type Rules, verbatim, verbatimIn, withFields } from "../gate/shown.ts";
+import {
+  admit,
+  admitEach,
+  type Rules,
+  unchecked,
+  verbatim,
+  verbatimIn,
+  withFields,
+} from "../gate/shown.ts";
 import type {
   ConversationEntry,
   FriendMessageView,
@@ -12,8 +20,6 @@ import type {
   NaraCard,
 } from "../view/view.ts";
 import { dreamRules, hatRules } from "./naras.ts";
-
-export const cardTexts = ["id", "key", "name", "nickname", "primary", "secondary"] as const;
 
 const cardRules = ({ appearance, name, nickname }: Author): Rules<NaraCard> => ({
   ...appearance,
@@ -28,7 +34,7 @@ export const admitCard = (card: NaraCard, judge: Judge) =>
 /** The user has seen the inviter's name in the link. */
 export const invitationRules = (judge: Judge): Rules<InvitationView> => ({
   code: verbatim,
-  from: (card) => admit(card, { ...cardRules(judge.correspondent(card)), name: verbatim }),
+  from: (card) => admit(card, { ...cardRules(judge.correspondent(card)), name: unchecked }),
 });
 
 export const admitMessage = (message: FriendMessageView, judge: Judge) =>
@@ -66,7 +72,8 @@ function admitFriend(friend: FriendView, judge: Judge) {
 export const admitFriends = (friends: FriendsView, judge: Judge) =>
   admit(friends, {
     all: (all) => admitEach(all, (friend) => admitFriend(friend, judge)),
-    invitations: verbatimIn("askedKey", "code", ...cardTexts),
+    invitations: (all) =>
+      admitEach(all, (it) => admit(it, { ...invitationRules(judge), askedKey: verbatim })),
     requests: (all) =>
       admitEach(all, (it) =>
         judge.correspondent(it.from).hasPlace ? admit(it, invitationRules(judge)) : undefined,
@@ -74,8 +81,8 @@ export const admitFriends = (friends: FriendsView, judge: Judge) =>
     // The list of blocks is the only screen that may show a blocked nara.
     blocked: (all) =>
       admitEach(all, (block) =>
-        verbatimIn(...cardTexts)(
-          judge.ignoringBlock(block).visibility.showsNickname
+        unchecked(
+          judge.ignoringBlocks().authorOf(block).visibility.showsNickname
             ? block
             : withFields(block, { card: undefined }),
         ),

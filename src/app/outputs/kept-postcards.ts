@@ -6,7 +6,7 @@ import { admit, admitEach, verbatim } from "../gate/shown.ts";
 import type { KeptPostcard } from "../services/kept-postcards/kept-postcards.ts";
 
 export function admitKeptCard(card: KeptPostcard, judge: Judge) {
-  const author = judge.authorOf(card.from);
+  const author = judge.authorIn(card, "from");
   const { text } = author.visibility;
   if (!author.hasPlace || text === "removed") return undefined;
   const isFolded = text === "folded" && card.answer === undefined && card.message !== "";

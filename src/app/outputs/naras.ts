@@ -6,7 +6,15 @@ import { type Author, nothing } from "../gate/author.ts";
 import { toWholeDay } from "../gate/days.ts";
 import type { Judge } from "../gate/gate.ts";
 import { isRegular } from "../gate/regulars.ts";
-import { admit, admitEach, type Rules, verbatim, verbatimIn, withFields } from "../gate/shown.ts";
+import {
+  admit,
+  admitEach,
+  type Rules,
+  unchecked,
+  verbatim,
+  verbatimIn,
+  withFields,
+} from "../gate/shown.ts";
 import type { Companion } from "../services/dreams/compose-dream.ts";
 import type { AlbumItem } from "../services/user-data/album.ts";
 import type { DreamPicture } from "../user-data/dream-picture.ts";
@@ -28,7 +36,7 @@ type Hat = Pick<NaraAppearance, "trend" | "trendEmoji">;
 export function hatRules({ trend }: Hat, wearer: Author, judge: Judge): Rules<Hat> {
   const founder = founderOf(trend);
   return founder === "" || (judge.mayName(founder) && judge.exists(founder))
-    ? { trend: verbatim, trendEmoji: wearer.emoji }
+    ? { trend: unchecked, trendEmoji: wearer.emoji }
     : { trend: () => nothing, trendEmoji: () => nothing };
 }
 
@@ -83,10 +91,13 @@ function findAddressee({ text, authorKey }: AlbumItem, judge: Judge): string | u
 
 export function admitAlbumItem(item: AlbumItem, judge: Judge) {
   const { nara, authorKey, addressee } = item;
-  const quoted = authorKey ? judge.authorOf({ key: authorKey }).opened : verbatim;
+  // Without a key, the text is the user's or a resident's.
+  const quoted = authorKey
+    ? judge.authorIn({ from: { key: authorKey } }, "from").opened
+    : unchecked<string>;
   const admitMark = (mark: AlbumItem["marks"][number]) => {
-    if (mark.nara === nara.name)
-      return verbatimIn("nara", "primary", "secondary", "signature", "stamp")(mark);
+    // The item's own nara has made this mark.
+    if (mark.nara === nara.name) return unchecked(mark);
     const { name, appearance } = judge.authorOf({ name: mark.nara });
     // Only a postcard's hops have signatures. This nara has chosen the other stamps.
     const stamp = mark.signature ? knownStamp : verbatim;

@@ -1,7 +1,9 @@
 import fc from "fast-check";
+import * as v from "valibot";
 import { expect, test } from "vitest";
 import { postcards } from "../../locales/en/resident-lines.ts";
 import { unknownAppearance } from "../../nara/base/appearance.ts";
+import { textBy } from "../../nara/base/schemas.ts";
 import { stamps } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import { generateName } from "../../nara/identity/names.ts";
@@ -76,6 +78,21 @@ test("a text without a rule does not compile, and neither does a record that is 
   admit({ scores: { muted: 3 } as Record<string, number> }, { scores: (it) => it });
   // No field is taken for a nara's name because of what it is called.
   expect(admit(row, { name: verbatim, motto: verbatim })).toBe(row);
+});
+
+test("another nara's text compiles only with the rule of the author that its type names", () => {
+  const judge = judgeOf("hidden");
+  const report = { reporter: { key: "friend" }, reported: { key: "custom" }, text: "spam" };
+  const parsed = { text: v.parse(textBy("reported"), report.text) };
+  // @ts-expect-error: the text is not the user's.
+  admit(parsed, { text: verbatim });
+  // @ts-expect-error: nor is it as part of a whole record.
+  verbatimIn("text")({ rows: [parsed] });
+  // @ts-expect-error: the reporter has only quoted it.
+  admit(parsed, { text: judge.authorIn(report, "reporter").opened });
+  // @ts-expect-error: it is no name.
+  admit(parsed, { text: judge.mention });
+  expect(admit(parsed, { text: judge.authorIn(report, "reported").opened })).toEqual({ text: "" });
 });
 
 test("a reason is folded unless it is the protocol's, or a friend is proven to have written it", () => {

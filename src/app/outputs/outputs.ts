@@ -19,6 +19,7 @@ import {
   admit,
   admitEach,
   type Rules,
+  unchecked,
   verbatim,
   verbatimIn,
   withFields,
@@ -51,7 +52,8 @@ export const each =
 export const viewRules: OutputRules<View> = {
   me(me, judge) {
     const own = judge.authorOf({ key: me.publicKey });
-    const texts = { name: verbatim, publicKey: verbatim, gemstone: verbatim, flair: verbatim };
+    // The user's own name is shown whatever its form.
+    const texts = { name: unchecked, publicKey: verbatim, gemstone: verbatim, flair: own.text };
     return admit(me, {
       ...texts,
       barrio: verbatimIn("emoji", "name"),

@@ -18,7 +18,6 @@ import {
   admitEntries,
   admitMessage,
   admitMessages,
-  cardTexts,
   invitationRules,
 } from "./friends.ts";
 import { admitAlbumItem, admitNamed, dreamRules } from "./naras.ts";
@@ -83,6 +82,7 @@ export const resultRules: OutputRules<Results> = {
   historyWith: admitMessages,
   conversationWith: (conversation, judge) =>
     admit(conversation, { entries: (all) => admitEntries(all, judge) }),
+  invite: (invitation, judge) => admit(invitation, invitationRules(judge)),
   inspectInvitation: (invitation, judge) => admit(invitation, invitationRules(judge)),
   acceptInvitation: admitCard,
   inspectVillage: (village) => admit(village, { name: villageName }),
@@ -92,7 +92,6 @@ export const resultRules: OutputRules<Results> = {
   listEvidence: verbatimIn("id", "text"),
 
   // These have only the user's text, ids and secrets, or are exports.
-  invite: verbatimIn("code", ...cardTexts),
   addLinkKey: verbatim,
   addPasskey: verbatim,
   addCookieKey: verbatim,

@@ -5,6 +5,7 @@
  */
 
 import type { Appearance, Barrio, OnlineState } from "../../nara/base/appearance.ts";
+import type { NaraName, TextBy } from "../../nara/base/authorship.ts";
 import type { TeaseReason } from "../../nara/events/quips.ts";
 import type { NaraKind } from "../../nara/identity/nara-kind.ts";
 import type { Support } from "../../nara/neighbours/extensions.ts";
@@ -84,11 +85,11 @@ export type { SyncState, SyncView } from "../services/user-data/device-sync.ts";
  * @category View
  */
 export interface NaraAppearance extends Appearance {
-  readonly name: string;
-  readonly flair: string;
+  readonly name: NaraName;
+  readonly flair: TextBy<"subject">;
   readonly barrio: Barrio;
-  readonly trend: string;
-  readonly trendEmoji: string;
+  readonly trend: TextBy<"subject">;
+  readonly trendEmoji: TextBy<"subject">;
   /** 0–182. */
   readonly buzz: number;
   /** 0–100. */
@@ -126,7 +127,7 @@ export interface NeighbourView extends NaraAppearance {
    * The nickname, or "" for none, which is Go's zero value in the published status. For a resident
    * with a `character`, this is the character's name.
    */
-  readonly nickname: string;
+  readonly nickname: TextBy<"subject">;
   /**
    * The story character that this resident plays. Set only for bootstrap peers, so that no other
    * nara can pose as a character.
@@ -146,8 +147,8 @@ export interface NeighbourView extends NaraAppearance {
    */
   readonly isRegular?: boolean;
   readonly restarts: number;
-  readonly version: string;
-  readonly memoryMode: string;
+  readonly version: TextBy<"subject">;
+  readonly memoryMode: TextBy<"subject">;
   /** Whether the neighbour has sent this nara a howdy since this nara started. */
   readonly greetedMe: boolean;
   /** Whether the neighbour runs the services for `play` and for mail. Go naras run neither. */
@@ -179,7 +180,7 @@ export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattines
   /** Set on a site that its owner has listed. `isOnline` is then true, and says nothing about the owner. */
   readonly isAtHome?: true;
   /** Only on such a site, and only if the owner has chosen that. */
-  readonly nickname?: string | undefined;
+  readonly nickname?: TextBy<"subject"> | undefined;
   /** Null if unknown. */
   readonly lastAction: LastAction | null;
   /** The median opinion of its village's residents, rounded to a tenth. Absent if none of them knows the nara. */
@@ -197,7 +198,7 @@ export type LastAction = { readonly atMs: number } & (
   | {
       readonly action: "tease";
       readonly reason: TeaseReason;
-      readonly target: string;
+      readonly target: NaraName;
       readonly targetCharacter?: CharacterId | undefined;
       /** Selects the text of the tease (see `chosenQuip`). */
       readonly quipIndex: number;

@@ -1,5 +1,7 @@
 /** General schemas for JSON that is not part of the Go wire format. */
+
 import * as v from "valibot";
+import type { TextBy } from "./authorship.ts";
 
 /** Returns a schema for a safe integer between `min` and `max`, inclusive. */
 export const wholeNumber = (min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER) =>
@@ -36,3 +38,8 @@ export function parseJsonAs<Value>(
   const parsed = value.success ? v.safeParse(schema, value.output) : value;
   return parsed.success ? parsed.output : undefined;
 }
+
+/** Parses a text of another nara, and says in its type who has chosen it. */
+export const textBy = <Writer extends string>(
+  _writer: Writer,
+): v.GenericSchema<string, TextBy<Writer>> => v.string();

@@ -2,6 +2,7 @@
  * Says what an event means. The wire format spreads that over the kind, a type and a reason, and has
  * several encodings for some facts.
  */
+import type { NaraName, TextBy } from "../base/authorship.ts";
 import { signersOf } from "./checkpoint.ts";
 import { stamps } from "./gestures.ts";
 import { journeyStepOf } from "./journey-steps.ts";
@@ -17,11 +18,11 @@ import type { SyncEvent } from "./sync-event.ts";
  */
 export interface Participants {
   /** The nara that acts, or to which something happens. */
-  readonly actor: string;
+  readonly actor: NaraName;
   /** The nara at which the action is directed. */
-  readonly target?: string;
+  readonly target?: NaraName;
   /** The nara that reports what it saw of the actor. */
-  readonly observer?: string;
+  readonly observer?: NaraName;
 }
 
 /**
@@ -35,9 +36,9 @@ export type EventFacts = Participants &
     | {
         /** A backfill restates a known start time and restart count. */
         readonly type: "online" | "offline" | "missing" | "first-seen" | "backfill";
-        readonly observer: string;
+        readonly observer: NaraName;
       }
-    | { readonly type: "restart"; readonly observer: string; readonly restarts: number }
+    | { readonly type: "restart"; readonly observer: NaraName; readonly restarts: number }
     | {
         readonly type: "checkpoint";
         /** The number of naras that have signed it, including the actor. */
@@ -48,36 +49,36 @@ export type EventFacts = Participants &
     | {
         /** A resident's scripted joke counts as a tease too, although it changes no clout. */
         readonly type: "tease";
-        readonly target: string;
+        readonly target: NaraName;
         /** Selects the joke. The sender can choose any text. */
-        readonly reason: string;
+        readonly reason: TextBy<"subject">;
         /** A stranger's own text, to be shown only after a tap. `reason` is then `"random"`. */
-        readonly foldedReason?: string;
+        readonly foldedReason?: TextBy<"subject">;
         /** False if the actor's user asked for the tease. */
         readonly isOwnIdea: boolean;
       }
     | {
         readonly type: "gossip";
-        readonly target: string;
-        readonly reason: string;
+        readonly target: NaraName;
+        readonly reason: TextBy<"subject">;
         /** A stranger's own text, to be shown only after a tap. `reason` is then empty. */
-        readonly foldedReason?: string;
+        readonly foldedReason?: TextBy<"subject">;
       }
     | {
         readonly type: "wave" | "note-kept";
-        readonly target: string;
+        readonly target: NaraName;
         /** Set for the wave that a nara sends by itself when its user returns. */
         readonly isOwnIdea?: boolean;
       }
-    | { readonly type: "stamp"; readonly target: string; readonly stamp: string }
+    | { readonly type: "stamp"; readonly target: NaraName; readonly stamp: TextBy<"anybody"> }
     | {
         /** The actor has passed a postcard on, seen it return, or given up waiting for that. */
         readonly type: "postcard-hop" | "postcard-return" | "postcard-lost";
         /** The postcard's author. */
-        readonly target: string;
+        readonly target: NaraName;
       }
-    | { readonly type: "ping"; readonly target: string; readonly rttMs: number }
-    | { readonly type: "seen"; readonly target: string; readonly via: string }
+    | { readonly type: "ping"; readonly target: NaraName; readonly rttMs: number }
+    | { readonly type: "seen"; readonly target: NaraName; readonly via: TextBy<"subject"> }
     | {
         /** An event of a kind that a service has declared. Query that kind to get the payload. */
         readonly type: "service";

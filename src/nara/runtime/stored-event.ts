@@ -11,6 +11,7 @@
  * | read | event-queries.ts |
  */
 
+import type { NaraName } from "../base/authorship.ts";
 import type { DropReason } from "../base/drops.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { err, errorMessage, ok, type Result } from "../base/result.ts";
@@ -73,7 +74,7 @@ export interface ServiceEvent<Payload = unknown> {
   /** A hash of the content, which is the same at every nara. */
   readonly id: string;
   /** The name of the nara that has signed the event. */
-  readonly author: string;
+  readonly author: NaraName;
   /** The author's public key, in base64. */
   readonly authorKey: string;
   /** When it was emitted by its author's clock, in Unix milliseconds. */

@@ -6,6 +6,7 @@
  */
 
 import { founderOf, type Personality, trendNameOf } from "../base/appearance.ts";
+import type { NaraName } from "../base/authorship.ts";
 import { createListeners } from "../base/listeners.ts";
 import { shuffled } from "../base/random.ts";
 import { monthAt, vibeOf } from "../identity/barrio.ts";
@@ -28,7 +29,7 @@ import { presenceService } from "./presence/presence.ts";
 export interface TrendChange {
   readonly step: "join" | "start" | "leave";
   /** The nara that started the trend, if that was another nara. */
-  readonly founder?: string | undefined;
+  readonly founder?: NaraName | undefined;
 }
 
 /** The interval between decisions (§7). */

@@ -8,7 +8,7 @@
 import { nothing } from "../../app/gate/author.ts";
 import { toWholeDay } from "../../app/gate/days.ts";
 import { createGate } from "../../app/gate/gate.ts";
-import { admit, verbatim } from "../../app/gate/shown.ts";
+import { admit, unchecked, verbatim } from "../../app/gate/shown.ts";
 import type { Ties } from "../../app/gate/standing.ts";
 import { hatRules } from "../../app/outputs/naras.ts";
 import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
@@ -236,7 +236,8 @@ async function admitToWebsites(deps: AppearanceLookUpsDeps, nara: EmbeddedNara) 
   return admit(nara, {
     ...author.appearance,
     ...hatRules(nara, author, judge),
-    name: verbatim,
+    // Whoever asks for an appearance has named the nara.
+    name: unchecked,
     publicKey: verbatim,
     nickname: author.nickname,
     flair: author.emoji,

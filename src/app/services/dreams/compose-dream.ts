@@ -8,6 +8,7 @@
  */
 
 import * as v from "valibot";
+import { textBy } from "../../../nara/base/schemas.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
 import { isGeneratedName } from "../../../nara/identity/names.ts";
 import {
@@ -20,7 +21,7 @@ import { captionsPerKind, type Occasion, type Place, placeNames, places } from "
 export const companionSchema = v.object({
   ...portraitSchema.entries,
   /** Set only for friends and residents, because a stranger's nickname is unmoderated text. */
-  nickname: v.optional(v.string()),
+  nickname: v.optional(textBy("subject")),
 });
 export type Companion = v.InferOutput<typeof companionSchema>;
 

@@ -1,5 +1,6 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 
+import type { TextBy } from "../../../nara/base/authorship.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { CharacterId } from "../../base/characters.ts";
 import { maxFriends } from "../../base/mail-limits.ts";
@@ -52,7 +53,7 @@ export interface FriendMessageView {
   readonly isMine: boolean;
   readonly state: MailState;
   /** For a letter, its text. For a move in a game, the game's id. Empty for other types. */
-  readonly text: string;
+  readonly text: TextBy<"subject">;
   /** The dream picture attached to a letter. `text` is then its caption. */
   readonly dream?: DreamPicture | undefined;
 }
@@ -98,7 +99,9 @@ export interface FriendView extends NaraCard {
    * The trend (a fashion, drawn as a hat) that a friend in another village follows. For a friend in
    * this village, see the neighbour's status instead.
    */
-  readonly hat?: { readonly trend: string; readonly trendEmoji: string } | undefined;
+  readonly hat?:
+    | { readonly trend: TextBy<"subject">; readonly trendEmoji: TextBy<"subject"> }
+    | undefined;
   readonly unreadLetters: number;
   readonly lastLetter: FriendMessageView | null;
   /** The state of the latest message that this nara has sent, of any type. */

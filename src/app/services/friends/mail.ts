@@ -6,6 +6,7 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Appearance } from "../../../nara/base/appearance.ts";
+import type { NaraName, TextBy } from "../../../nara/base/authorship.ts";
 import type { Random } from "../../../nara/base/ports.ts";
 import { keySchema, parseJsonAs } from "../../../nara/base/schemas.ts";
 import { cleanNickname, cleanText, cutText } from "../../../nara/codec/written-text.ts";
@@ -32,9 +33,9 @@ export interface NaraCard extends Appearance {
   /** The public key in base64, by which friends are addressed. */
   readonly key: string;
   /** The unique name, such as `noisy-bear-189`. */
-  readonly name: string;
+  readonly name: NaraName;
   /** The name that the user has chosen, or "" for none. */
-  readonly nickname: string;
+  readonly nickname: TextBy<"subject">;
 }
 
 export const cardSchema = v.object({

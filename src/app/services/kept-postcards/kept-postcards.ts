@@ -1,6 +1,7 @@
 /** Keeps the user's postcards in the village, and lists everybody's (post-events.ts). */
 
 import * as v from "valibot";
+import type { NaraName, TextBy } from "../../../nara/base/authorship.ts";
 import { createListeners } from "../../../nara/base/listeners.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { postTtlMs, slotCounts } from "../../../nara/base/post-limits.ts";
@@ -33,13 +34,13 @@ import {
 export interface KeptPostcard {
   readonly id: string;
   /** The id under which it has travelled, as `sendPostcard` has returned it. Its author has chosen it. */
-  readonly journeyId: string;
+  readonly journeyId: TextBy<"from">;
   /** The author, whose signature has been verified. */
-  readonly from: { readonly name: string; readonly key: string };
+  readonly from: { readonly name: NaraName; readonly key: string };
   /** The text. Empty if the text is in `foldedMessage` instead. */
-  readonly message: string;
+  readonly message: TextBy<"from">;
   /** The text of a stranger's postcard. Show it only to a person who asks to see it. */
-  readonly foldedMessage?: string;
+  readonly foldedMessage?: TextBy<"from">;
   readonly atMs: number;
   /** Whether another nara has confirmed that it stores the card. Only an own card can lack that. */
   readonly isKept: boolean;
@@ -56,8 +57,8 @@ export interface KeptPostcard {
  */
 export interface PostcardStamp {
   /** Who has answered. */
-  readonly name: string;
-  readonly stamp: string;
+  readonly name: NaraName;
+  readonly stamp: TextBy<"anybody">;
   readonly atMs: number;
 }
 

@@ -8,6 +8,7 @@
  *    It is part of a step of `news` just before the next moment.
  */
 
+import type { NaraName } from "../../../nara/base/authorship.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
 import type { SocialEvent } from "../../../nara/projections/clout-groups.ts";
@@ -32,7 +33,7 @@ export interface CloutDeed {
    */
   readonly topic: "postcard" | "lost-postcard" | "tease" | "kept-note" | "news" | "earlier";
   /** The nara that was teased. */
-  readonly target: string | undefined;
+  readonly target: NaraName | undefined;
   /** The points that it added at the time, after any limit. */
   readonly change: number;
 }

@@ -5,6 +5,7 @@
  */
 
 import type { Personality } from "../../../nara/base/appearance.ts";
+import type { NaraName } from "../../../nara/base/authorship.ts";
 import { clamp } from "../../../nara/base/clamp.ts";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
@@ -60,7 +61,7 @@ export type OpinionDeps = ReaderDeps<
  * | `unknown` | has sent no personality | none |
  */
 export type OpinionGiver = {
-  readonly name: string;
+  readonly name: NaraName;
   readonly personality: Personality | undefined;
   /** A Go nara limits nobody's clout, and stores zines and syncs whatever its personality. */
   readonly isGoNara?: boolean;
@@ -78,7 +79,7 @@ export type OpinionGiver = {
 /** The summary of an opinion. */
 export interface CloutOpinion {
   /** The giver. */
-  readonly name: string;
+  readonly name: NaraName;
   readonly points: number;
   readonly isGuess: boolean;
   /** Certain only if the giver is this nara. */

@@ -13,6 +13,7 @@
  */
 
 import * as v from "valibot";
+import type { NaraName } from "../../../nara/base/authorship.ts";
 import { detach } from "../../../nara/base/listeners.ts";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../../nara/base/result.ts";
@@ -66,7 +67,7 @@ export const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
 
 /** The clout that this nara gives one nara. */
 export interface CloutScore {
-  readonly name: string;
+  readonly name: NaraName;
   readonly points: number;
 }
 

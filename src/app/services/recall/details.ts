@@ -2,6 +2,7 @@
  * Computes, on request, the details that pages show about a single nara and about network
  * distances.
  */
+import type { NaraName } from "../../../nara/base/authorship.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
 import { mentionsOf, newestFirst, type SyncEvent } from "../../../nara/events/sync-event.ts";
@@ -84,7 +85,7 @@ export const lifeViewOf = (
 
 /** The network distance to a neighbour. */
 export interface DistanceView {
-  readonly name: string;
+  readonly name: NaraName;
   /** The average round-trip time. */
   readonly rttMs: number;
   /**

@@ -6,7 +6,7 @@
 
 import * as v from "valibot";
 import { ok } from "../../../nara/base/result.ts";
-import { wholeNumber } from "../../../nara/base/schemas.ts";
+import { textBy, wholeNumber } from "../../../nara/base/schemas.ts";
 import { appearanceEntries } from "../../../nara/identity/appearance-schema.ts";
 import { service } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
@@ -29,11 +29,11 @@ const albumItemSchema = v.object({
   /** When a postcard was sent, or 0 for other kinds. */
   sentAtMs: v.number(),
   /** The text of a postcard. Empty for items without one. */
-  text: v.string(),
+  text: textBy("from"),
   /** For a postcard that the user replied to, the verified key of its author. */
   authorKey: v.optional(v.string()),
   /** The visitor whom that postcard welcomes by name. */
-  addressee: v.optional(v.string()),
+  addressee: v.optional(textBy("named")),
   /** A checkpoint's statistics. Absent for other kinds. */
   figures: v.optional(
     v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),
@@ -41,7 +41,7 @@ const albumItemSchema = v.object({
   /** The naras that took part, such as the carriers of a postcard or the voters of a checkpoint. */
   marks: v.array(
     v.object({
-      nara: v.string(),
+      nara: textBy("named"),
       /** The colours are "" if the nara's aura was unknown. */
       aura,
       stamp: v.string(),

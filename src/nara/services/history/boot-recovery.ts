@@ -1,5 +1,6 @@
 /** Recovers a nara's history at startup: it finds a peer, fetches events, and then checkpoints. */
 
+import type { NaraName } from "../../base/authorship.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { retry, sleep, waitAtMost } from "../../base/retry.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -17,7 +18,7 @@ export interface RecoveryView {
   /** The number of new, verified events. */
   readonly eventCount: number;
   /** The names of the neighbours that have responded. */
-  readonly sources: readonly string[];
+  readonly sources: readonly NaraName[];
 }
 
 type RecoveryState = "searching" | "fetching" | "recovered";

@@ -3,6 +3,7 @@
  * returns to its author. Each carrier appends a hop: a signed entry with a stamp.
  */
 
+import type { NaraName, TextBy } from "../../base/authorship.ts";
 import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { type Postcard, postcard } from "../../mesh/wire/protocol.ts";
@@ -34,13 +35,13 @@ export interface CarriedPostcard {
   readonly id: string;
   readonly from: PostcardSigner;
   /** If `from` has only forwarded the postcard: the author that it names, without any proof. */
-  readonly claimedAuthor?: string;
+  readonly claimedAuthor?: NaraName;
   /** The text. Empty if the text is in `foldedMessage` instead. */
-  readonly message: string;
+  readonly message: TextBy<"from">;
   /** The text of a stranger's postcard, which the page hides until the user chooses to read it. */
-  readonly foldedMessage?: string;
+  readonly foldedMessage?: TextBy<"from">;
   /** The visitor whom a resident's welcome names in its text. */
-  readonly addressee?: string;
+  readonly addressee?: NaraName;
   /** The postcard's JSON up to its first hop, as proof for an abuse report. */
   readonly signedCard: string;
   readonly atMs: number;
@@ -60,9 +61,9 @@ export interface PendingPostcard {
   readonly message: string;
   readonly sentAtMs: number;
   /** The first carrier. Undefined until a carrier has accepted the postcard. */
-  readonly takenBy: string | undefined;
+  readonly takenBy: NaraName | undefined;
   /** The naras that have reported forwarding a postcard of this nara since `sentAtMs`. */
-  readonly seenBy: readonly string[];
+  readonly seenBy: readonly NaraName[];
   /** Whether the postcard has been in transit for more than 300 s. It may still return. */
   readonly isLost: boolean;
 }
@@ -87,9 +88,9 @@ export interface CompletedPostcard {
  * @category View
  */
 export interface PostcardHop {
-  readonly nara: string;
+  readonly nara: NaraName;
   /** Usually an emoji, but a carrier can supply any text. */
-  readonly stamp: string;
+  readonly stamp: TextBy<"anybody">;
   /** The time of the hop, according to the carrier's clock. */
   readonly atMs: number;
   /** Base64. */

@@ -9,7 +9,9 @@
  * the Go reference implementation forward the id unchanged, whereas they would drop an extra JSON
  * field (docs/reference/differences.md, Postcards and places).
  */
+
 import { createGrowingHash, sha256 } from "#sha256";
+import type { NaraName } from "../../base/authorship.ts";
 import type { Crypto, KeyPair, SignatureClaim } from "../../base/ports.ts";
 import { base64ErrorIndex, decodeBase64, encodeBase64 } from "../../codec/base64.ts";
 import { goString } from "../../codec/go-format.ts";
@@ -183,7 +185,7 @@ export const signAsAuthor = (card: Postcard, keyPair: Pick<KeyPair, "sign">): Po
  * @category View
  */
 export interface PostcardSigner {
-  readonly name: string;
+  readonly name: NaraName;
   /** The public key that verified the name, in base64. */
   readonly key: string;
   /**
