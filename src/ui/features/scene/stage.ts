@@ -3,9 +3,9 @@
  * bodies, speech bubbles and small objects ("things"). A body is the element that contains the
  * drawing of a nara, its "creature".
  *
- * All movements are scheduled up front with the Web Animations API, so little script runs while
- * they play. With reduced motion, every animation is paused at its midpoint, which yields one still
- * picture.
+ * All movements are scheduled up front with the Web Animations API. They change only transforms
+ * and opacity, so the compositor plays them alone. With reduced motion, every animation is paused at
+ * its midpoint, which yields one still picture.
  */
 
 import { plain, type ShownText } from "../../../locales/phrase.ts";
@@ -135,17 +135,32 @@ export const createStage = ({
     element: Element,
     frames: Keyframe[],
     { atMs, durationMs, easing = "ease-in-out" }: Timing,
-  ): void => {
+  ): Animation => {
     const animation = element.animate(frames, { delay: atMs, duration: durationMs, easing });
     animations.push(animation);
-    if (!isReducedMotion) return;
-    animation.pause();
-    animation.currentTime = atMs + durationMs / 2;
+    if (isReducedMotion) {
+      animation.pause();
+      animation.currentTime = atMs + durationMs / 2;
+    }
+    return animation;
   };
 
   /** Runs a task at a time within the scene. With reduced motion, all tasks run at once. */
   const schedule = (atMs: number, task: () => void): void => {
     timers.push(window.setTimeout(task, isReducedMotion ? 0 : atMs));
+  };
+
+  /** Shows an object while it moves. The compositor cannot animate `visibility`. */
+  const showThing = (thing: HTMLElement, frames: Keyframe[], timing: Timing): void => {
+    const animation = animate(thing, frames, timing);
+    // A busy browser may show the object early or hide it late. Hold the first and last frame, so
+    // that the object does not jump to the top left corner in the meantime.
+    animation.effect?.updateTiming({ fill: "both" });
+    const showUnlessOver = (): void => {
+      thing.style.visibility = animation.playState === "finished" ? "" : "visible";
+    };
+    schedule(timing.atMs, showUnlessOver);
+    animation.onfinish = showUnlessOver;
   };
 
   const look = (element: Element, { x, y }: Point, atMs: number): void => {
@@ -185,14 +200,14 @@ export const createStage = ({
    */
   const popUp = (thing: HTMLElement, corner: Point, timing: Timing, from = corner): void => {
     const pop = Math.min(0.3, popMs / timing.durationMs);
-    const at = ({ x, y }: Point) => ({ translate: `${x}px ${y}px`, visibility: "visible" });
+    const at = ({ x, y }: Point) => ({ translate: `${x}px ${y}px` });
     const frames = [
       { ...at(from), scale: 0 },
       { ...at(corner), scale: 1, offset: pop },
       { ...at(corner), scale: 1, offset: 1 - pop },
       { ...at(corner), scale: 0 },
     ];
-    animate(thing, frames, timing);
+    showThing(thing, frames, timing);
   };
 
   /**
@@ -239,14 +254,7 @@ export const createStage = ({
       // With reduced motion, show the postcard only once, on the last leg of its route.
       if (isReducedMotion && kind === "postcard")
         things.querySelector("[data-kind=postcard]")?.remove();
-      const thing = createThing(kind, text);
-      // Objects are hidden by default, so this animation makes the object visible only during its
-      // timing.
-      animate(thing, [{ visibility: "visible" }, { visibility: "visible" }], timing);
-      animate(thing, frames, timing);
-      // A busy browser may hide the object late. Hold the first and last frame, so that the object
-      // does not jump to the top left corner in the meantime.
-      animations.at(-1)?.effect?.updateTiming({ fill: "both" });
+      showThing(createThing(kind, text), frames, timing);
     },
     say(
       speaker: HTMLElement,
