@@ -17,7 +17,6 @@ import { countContent, type Interface, type Row, timeOf } from "./table.ts";
 const cpuSlowdown = 4;
 /** The page's start has a row of its own, so the screens wait for the caching and preloading that follow it. */
 const settleMs = 8000;
-/** A phone's scrollbars take no space, so the page is not laid out again when a sheet hides them. */
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true };
 
 interface Session {

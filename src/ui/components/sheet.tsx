@@ -1,7 +1,9 @@
 /** The frame of a sheet. It knows neither the router nor the worker. */
-import { createEffect, type JSX, onCleanup, onMount, type ParentProps } from "solid-js";
+
+import { type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
 import { listen } from "../base/scoped.ts";
 import { useTexts } from "../context/display-context.ts";
+import { findTopModal, trapFocus } from "./modality.ts";
 
 export interface SheetProps extends ParentProps {
   readonly title: JSX.Element;
@@ -27,12 +29,13 @@ export const Sheet = (props: SheetProps) => {
     opener = document.activeElement;
     closeWhenSwipedDown(dialog, head);
     keepFocusInside(dialog);
+    trapFocus(dialog);
+    dialog.show();
   });
-  createEffect(() => show(dialog, props.isPane ? "show" : "showModal"));
-  // The browser handles Escape only for a modal dialog.
   listen(document, "keydown", (event: KeyboardEvent) => {
-    if (event.key !== "Escape" || event.isComposing || document.querySelector(":modal")) return;
-    // Tell the listeners around the pane that the key is used up.
+    if (event.key !== "Escape" || event.isComposing || event.defaultPrevented) return;
+    if ((findTopModal() ?? dialog) !== dialog) return;
+    // Tell the listeners around the sheet that the key is used up.
     event.preventDefault();
     dialog.close();
   });
@@ -44,53 +47,38 @@ export const Sheet = (props: SheetProps) => {
       if (hasLostFocus(opener)) successorOf(opener)?.focus({ preventScroll: true });
     });
   });
-  // A drag between the content and the backdrop, such as a text selection, also fires a click on
-  // the dialog, which is their common ancestor. To avoid closing in that case, both the press and
-  // the release must be on the backdrop.
-  let isOnBackdrop = false;
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does what a click on the backdrop does
-    <dialog
-      ref={dialog}
-      class={props.class}
-      aria-labelledby={`${props.id}-title`}
-      onClose={() => isMounted && !dialog.open && props.onClose()}
-      onPointerDown={({ target }) => {
-        isOnBackdrop = target === dialog && !props.isPane;
-      }}
-      onPointerUp={({ target }) => {
-        isOnBackdrop &&= target === dialog;
-      }}
-      onClick={({ target }) => isOnBackdrop && target === dialog && dialog.close()}
-    >
-      <div class="dialog-body">
-        <div class="dialog-head" ref={head}>
-          <h2 id={`${props.id}-title`}>{props.title}</h2>
-          <button
-            type="button"
-            class="quiet round"
-            aria-label={common.close}
-            onClick={() => dialog.close()}
-          >
-            <svg viewBox="0 0 16 16" aria-hidden="true">
-              <path d="M4 4l8 8M12 4l-8 8" />
-            </svg>
-          </button>
+    <>
+      <Show when={!props.isPane}>
+        <div class="backdrop" aria-hidden="true" tabIndex={-1} onClick={() => dialog.close()} />
+      </Show>
+      <dialog
+        ref={dialog}
+        class={props.class}
+        aria-modal={!props.isPane}
+        aria-labelledby={`${props.id}-title`}
+        onClose={() => isMounted && props.onClose()}
+      >
+        <div class="dialog-body">
+          <div class="dialog-head" ref={head}>
+            <h2 id={`${props.id}-title`}>{props.title}</h2>
+            <button
+              type="button"
+              class="quiet round"
+              aria-label={common.close}
+              onClick={() => dialog.close()}
+            >
+              <svg viewBox="0 0 16 16" aria-hidden="true">
+                <path d="M4 4l8 8M12 4l-8 8" />
+              </svg>
+            </button>
+          </div>
+          {props.children}
         </div>
-        {props.children}
-      </div>
-    </dialog>
+      </dialog>
+    </>
   );
 };
-
-/** Opens the dialog. An open dialog is reopened in the new mode, and retains the focus. */
-function show(dialog: HTMLDialogElement, method: "show" | "showModal"): void {
-  const focused = document.activeElement;
-  dialog.close();
-  dialog[method]();
-  if (focused instanceof HTMLElement && dialog.contains(focused))
-    focused.focus({ preventScroll: true });
-}
 
 /**
  * Returns whether the element has been removed from the DOM and no other element has taken the

@@ -109,7 +109,7 @@ test("Home and the grid show what the residents really think", async ({ page }) 
       await page.getByRole("tab", { name: "Opinions" }).click();
       const cell = panel.getByRole("grid").getByRole("button").first();
       await cell.click();
-      await expect(page.locator(":modal .opinion-sentence")).toBeInViewport();
+      await expect(page.locator("dialog[aria-modal=true] .opinion-sentence")).toBeInViewport();
       expect(await axeViolationsOf(page)).toEqual([]);
       await page.goBack();
       await expect(cell).toBeFocused();

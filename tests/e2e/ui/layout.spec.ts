@@ -101,7 +101,7 @@ test("on a laptop, profiles open beside the list, and share one history entry", 
   });
 
   await page.setViewportSize(phone);
-  await expect(page.locator(":modal")).toHaveAccessibleName(/^Zuzu/);
+  await expect(page.locator("dialog[aria-modal=true]")).toHaveAccessibleName(/^Zuzu/);
   await page.goBack();
   await expect(page).toHaveURL(`${server.url}/neighbours`);
   await expect(sheet(page)).toHaveCount(0);
@@ -190,3 +190,49 @@ test("on a small phone, Home shows one notice, and the diary below it", async ({
   await expect(page.locator(".notices > :visible")).toHaveCount(1);
   await expectOnScreen(timeline(page).first());
 });
+
+test("a modal sheet holds the keyboard and the wheel, and does not restyle the page behind it", async ({
+  browser,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 500 });
+  await visit(page, server.url);
+  await navigateTo(page, "Neighbours");
+  await expect(link(page, "Zuzu")).toBeVisible();
+  const pageSize = await page.evaluate(() => document.querySelectorAll("*").length);
+  await link(page, "Pim").click();
+  await expect(sheet(page)).toHaveAccessibleName(/^Pim/);
+
+  const scrollY = await page.evaluate(() => window.scrollY);
+  const close = sheet(page).getByRole("button", { name: "Close" });
+  for (const key of ["Tab", "Shift+Tab"]) {
+    await close.focus();
+    for (let presses = 0; presses < 25; presses++) {
+      await page.keyboard.press(key);
+      await expect(sheet(page).locator(":focus")).toHaveCount(1);
+    }
+  }
+  await close.focus();
+  await link(page, "Zuzu").evaluate((it) => it.focus({ preventScroll: true }));
+  await expect(close).toBeFocused();
+
+  await page.mouse.move(195, 10);
+  await page.mouse.wheel(0, 300);
+  await expect(page.locator(".backdrop")).not.toHaveJSProperty("scrollTop", 0);
+  await page.mouse.wheel(0, 300);
+  expect(await page.evaluate(() => window.scrollY)).toBe(scrollY);
+
+  // Closing undoes what opening does, and adds no elements of its own.
+  await browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await page.mouse.click(195, 10);
+  await expect(link(page, "Pim")).toBeFocused();
+  await expect(sheet(page)).toHaveCount(0);
+  const { traceEvents } = JSON.parse(String(await browser.stopTracing()));
+  const restyled = traceEvents.map((it: TraceEvent) => it.args?.elementCount ?? 0);
+  expect(Math.max(...restyled)).toBeGreaterThan(0);
+  expect(Math.max(...restyled)).toBeLessThan(pageSize / 3);
+});
+
+interface TraceEvent {
+  readonly args?: { readonly elementCount?: number };
+}

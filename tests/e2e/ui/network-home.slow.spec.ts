@@ -106,7 +106,7 @@ test("letters open beside the inbox, and resizing loses nothing", async ({ page,
   const row = (name: string) => page.locator(".pen-friends").getByRole("link", { name });
   const heading = conversation(page).getByRole("heading").getByRole("link");
   const field = page.getByLabel("Your letter");
-  const modal = page.locator(":modal");
+  const modal = page.locator("dialog[aria-modal=true]");
 
   await test.step("a letter on Home opens beside the inbox, and is read only when unsealed", async () => {
     await page.locator(".letter-card").click();
