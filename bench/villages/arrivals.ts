@@ -112,7 +112,7 @@ export async function reportClub(isSmall: boolean): Promise<void> {
   counter.close();
 }
 
-const loadLibrary = (checkout: string): Promise<Library> =>
+export const loadLibrary = (checkout: string): Promise<Library> =>
   import(pathToFileURL(resolve(checkout, "entries/node.js")).href);
 
 /** Forwards connections to a port, and counts the bytes that come back. */

@@ -49,6 +49,7 @@ import type { BenchOptions } from "../support/options.ts";
 import { runParts } from "../support/options.ts";
 import { printMeasurement } from "../support/report.ts";
 import { reportArrivals, reportClub } from "./arrivals.ts";
+import { reportVisits } from "./visits.ts";
 
 /** Bytes by the kind of message. */
 type BytesByKind = Map<string, number>;
@@ -73,6 +74,7 @@ export const run = (options: BenchOptions): Promise<void> =>
     counts: reportCounts,
     arrivals: () => reportArrivals(options),
     club: reportClub,
+    visits: () => reportVisits(options),
     sizes: reportSizes,
   });
 
