@@ -15,7 +15,7 @@ import { chromium, type Page } from "@playwright/test";
 import { mintIdentity } from "../src/nara/identity/identity.ts";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
 import { exposeWorkerPort, sendCommand } from "../tests/e2e/support/commands.ts";
-import { navigateTo, openView } from "../tests/e2e/support/nara-page.ts";
+import { navigateTo, openView, passIntroduction } from "../tests/e2e/support/nara-page.ts";
 import { startServerOf } from "../tests/e2e/support/server.ts";
 import { storeSoul } from "../tests/e2e/support/souls.ts";
 
@@ -123,7 +123,7 @@ async function openNara(nickname: Nickname): Promise<Page> {
   const { soulText: soul, name } = identityOf(nickname);
   await storeSoul(page, server.url, { soul, name });
   await page.goto(server.url);
-  await page.locator("[data-me]").first().waitFor();
+  await passIntroduction(page);
   // A trend would add a hat, which the speech bubble covers.
   await sendCommand(page, "setPreferences", [{ nickname, followsTrends: false }]);
   return page;

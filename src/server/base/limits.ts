@@ -6,6 +6,7 @@
  *   of a cluster.
  */
 
+import { apiLimits } from "../../app/base/server-api.ts";
 import {
   dayMs,
   kb,
@@ -139,7 +140,7 @@ export const limits = {
   /** Undelivered mail per recipient. Receipts, waves and game moves count like letters. */
   mail: {
     /** Messages from all senders together. */
-    mailbox: 500,
+    mailbox: apiLimits.mailboxSize,
     /** Messages from one sender. */
     sender: 50,
     /** Messages from all senders who hold an invitation but are not yet friends. */
