@@ -3,17 +3,13 @@
  * receives. The naras are those of the library. Two checkouts run side by side, so that both meet the
  * same machine.
  */
-import { once } from "node:events";
-import { type AddressInfo, connect, createServer } from "node:net";
-import { resolve } from "node:path";
+
 import { setTimeout as sleep } from "node:timers/promises";
-import { pathToFileURL } from "node:url";
 import { resourcesOf, startBuiltServer } from "../support/built-server.ts";
 import { checkWork } from "../support/checks.ts";
 import type { BenchOptions } from "../support/options.ts";
 import { printMeasurement } from "../support/report.ts";
-
-type Library = typeof import("../../src/library/node.ts");
+import { loadLibrary, openByteCounter } from "./library-visitors.ts";
 
 const rows = [
   { key: "arrivalMs", name: "server CPU for an arrival", unit: "ms", maxRatio: 0.5 },
@@ -87,11 +83,11 @@ export async function reportClub(isSmall: boolean): Promise<void> {
   const naras = [keeper];
   for (const size of sizes) {
     while (naras.length < size) {
-      const nara = await createNara({ server: server.url, village: readCode() });
+      const { url } = await openByteCounter(server.port, naras.length);
+      const nara = await createNara({ server: url, village: readCode() });
       await nara.start();
       naras.push(nara);
-      // All share one address, and so one rate limit.
-      await sleep((naras.length * pauseMs) / 50);
+      await sleep(pauseMs / 2);
     }
     await sleep(15 * pauseMs);
     const [startS, startBytes] = [resourcesOf(server).cpuS, counter.bytes()];
@@ -110,24 +106,4 @@ export async function reportClub(isSmall: boolean): Promise<void> {
   }
   await Promise.all(naras.map((nara) => nara.stop()));
   counter.close();
-}
-
-export const loadLibrary = (checkout: string): Promise<Library> =>
-  import(pathToFileURL(resolve(checkout, "entries/node.js")).href);
-
-/** Forwards connections to a port, and counts the bytes that come back. */
-async function openByteCounter(port: number) {
-  let bytes = 0;
-  const proxy = createServer((client) => {
-    const upstream = connect(port, "127.0.0.1");
-    upstream.on("data", ({ length }) => (bytes += length));
-    for (const [from, to] of [
-      [client, upstream],
-      [upstream, client],
-    ] as const)
-      from.on("error", () => to.destroy()).pipe(to);
-  }).listen(0, "127.0.0.1");
-  await once(proxy, "listening");
-  const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-  return { url, bytes: () => bytes, close: () => void proxy.close() };
 }

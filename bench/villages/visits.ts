@@ -1,11 +1,10 @@
 /** Measures a real server's heap while the same naras, those of the library, visit again and again. */
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { startBuiltServer } from "../support/built-server.ts";
 import type { BenchOptions } from "../support/options.ts";
 import { formatValue, printMeasurement } from "../support/report.ts";
 import { waitUntil } from "../support/wait-until.ts";
-import { loadLibrary } from "./arrivals.ts";
+import { loadLibrary, openByteCounter } from "./library-visitors.ts";
 
 /** Makes the server print its heap after a garbage collection, on a signal. */
 const heapProbe = `process.on("SIGUSR2", () => {
@@ -28,23 +27,24 @@ async function measureVisits(checkout: string, isSmall: boolean): Promise<void> 
   await using server = await startBuiltServer([], probe, checkout);
   const { createNara } = await loadLibrary(checkout);
   const regulars = await Promise.all(
-    Array.from({ length: naraCount }, () => createNara({ server: server.url })),
+    Array.from({ length: naraCount }, async (_, household) => {
+      const { url } = await openByteCounter(server.port, household);
+      const { soul, name } = await createNara({ server: url });
+      return { server: url, soul, name };
+    }),
   );
   const readHeaps = (): number[] =>
     [...server.output().matchAll(/^heap (\d+)$/gm)].map(([, bytes]) => Number(bytes) / 1000);
 
   for (let step = 1; step <= steps; step++) {
     await Promise.all(
-      regulars.map(async ({ soul, name }) => {
+      regulars.map(async (regular) => {
         for (let visit = 0; visit < visitsPerStep / naraCount; visit++) {
-          const nara = await createNara({ server: server.url, soul, name });
-          // All share one address, and so one rate limit.
-          const stay = sleep(isSmall ? 0 : 2200);
+          const nara = await createNara(regular);
           await nara.start();
           await waitUntil("a neighbour is online", () =>
             nara.view().neighbours.some(({ online }) => online === "ONLINE"),
           );
-          await stay;
           await nara.stop();
         }
       }),
