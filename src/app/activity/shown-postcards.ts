@@ -6,6 +6,7 @@ import type {
   CompletedPostcard,
   PostcardHop,
 } from "../../nara/services/postcards/postcards-view.ts";
+import { nothing } from "../gate/author.ts";
 import type { Judge } from "../gate/gate.ts";
 import { admit, admitEach, type TextRule, verbatim } from "../gate/shown.ts";
 
@@ -36,7 +37,7 @@ export function admitCarriedCard(card: CarriedPostcard, judge: Judge) {
   return admit(isFolded ? { ...card, message: "", foldedMessage: message } : card, {
     id: verbatim,
     from: (it) => admit(it, { name: signer.name, key: verbatim }),
-    claimedAuthor: judge.mention,
+    claimedAuthor: () => nothing,
     message: author.opened,
     foldedMessage: author.opened,
     addressee: (name) => author.text(judge.mention(name)),

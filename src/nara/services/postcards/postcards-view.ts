@@ -34,7 +34,12 @@ export interface PostcardsView {
 export interface CarriedPostcard {
   readonly id: string;
   readonly from: PostcardSigner;
-  /** If `from` has only forwarded the postcard: the author that it names, without any proof. */
+  /**
+   * If `from` has only forwarded the postcard: the author that it names, without any proof. Only the
+   * gate reads it.
+   *
+   * @internal
+   */
   readonly claimedAuthor?: NaraName;
   /** The text. Empty if the text is in `foldedMessage` instead. */
   readonly message: TextBy<"from">;
