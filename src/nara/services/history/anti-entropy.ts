@@ -169,7 +169,9 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
 
   const readStages = async (): Promise<PollOutcome> => {
     let worst: PollOutcome = "ended";
-    for (const parts of stages.filter((stage) => stage.every(isWanted))) {
+    for (const parts of stages) {
+      // A stage may have become wanted during the one before.
+      if (!parts.every(isWanted)) continue;
       const outcome = await read(parts);
       if (outcome === "failed") return outcome;
       if (outcome === "behind") worst = outcome;
