@@ -315,6 +315,8 @@ test("a visitor brings their own nara to the website, controls it from its own p
   const profile = await browser.newContext();
   const [page, own] = [await profile.newPage(), await profile.newPage()];
   await page.goto(website.url);
+  // Until the guest is born, the other tab would get the same seeded soul.
+  await ownName(page);
   const name = await openOwnPage(own, server.url);
   const opened = profile.waitForEvent("page");
   await iframeOn(page).getByRole("button", { name: "What is this?" }).click();

@@ -7,7 +7,6 @@ import {
   openView,
   passIntroduction,
   shownNameOn,
-  skipFirstStep,
   visit,
 } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
@@ -76,7 +75,7 @@ test("a returning user is greeted, and sees the diary without scrolling", async 
   await page.addInitScript(prepareClock);
   await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
-  await skipFirstStep(page);
+  await passIntroduction(page);
   // A resident teases every newcomer.
   const tease = page
     .getByRole("region", { name: "Diary" })

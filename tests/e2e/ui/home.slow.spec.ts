@@ -1,8 +1,9 @@
 /** The layout of Home, and the creature on it. */
+
 import { expect, type Locator } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { serverForEachTest } from "../support/in-process-server.ts";
-import { openView, skipFirstStep, visitAfterBirth } from "../support/nara-page.ts";
+import { openView, passIntroduction, visitAfterBirth } from "../support/nara-page.ts";
 import { test } from "../support/test.ts";
 import { boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
@@ -27,7 +28,7 @@ for (const viewport of [
       addEventListener("load", () => dispatchEvent(new Event("beforeinstallprompt")));
     });
     await visitAfterBirth(page, server.url);
-    await skipFirstStep(page);
+    await passIntroduction(page);
     await page.reload();
     await expect(page.locator(".install-offer")).toBeAttached();
     const events = page.locator(".diary").getByRole("listitem");

@@ -29,7 +29,8 @@ async function receiveLetter(page: Page, browser: Browser, text: string): Promis
 test("on a laptop, a new user sees six diary rows, the clout and the offers", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   const residents = page.locator(".hill > li");
-  await expect(residents.nth(3)).toBeVisible();
+  // The hill has the three residents that greet a newcomer.
+  await expect(residents.nth(2)).toBeVisible();
   for (const name of await evaluateAll(residents, (all) => all.map(({ dataset }) => dataset.nara)))
     await sendCommand(page, "tease", [name!]);
 

@@ -10,7 +10,6 @@ import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViewTexts } from "../../context/view-texts.ts";
 import { UnsavedText } from "../../features/notebook/data-loss-warnings.tsx";
@@ -65,7 +64,6 @@ export const AmongGuests = (props: { readonly website: string }) => {
 export const MeetGuests = (props: { readonly website: string }) => {
   const { client } = usePage();
   const texts = useViewTexts("village");
-  const firstScreen = useTexts("firstScreen");
   const { me } = client.view;
   const feedback = createFeedback();
   // Every full server hosts them, even one that withholds `embeds` for lack of residents.
@@ -74,7 +72,7 @@ export const MeetGuests = (props: { readonly website: string }) => {
   return (
     <Dialog id="readers" title={texts.meetGuests(<bdi translate="no">{props.website}</bdi>)}>
       <Show when={hasWebsiteVillages()} fallback={<p>{texts.notOffered}</p>}>
-        <section class="found" aria-label={firstScreen.yourNara}>
+        <div class="found">
           <Creature appearance={me} />
           <p>{texts.meetExplanation(<NaraName name={me.name} withRealName />)}</p>
           <p>{texts.meetWarning}</p>
@@ -84,7 +82,7 @@ export const MeetGuests = (props: { readonly website: string }) => {
             </GuardedButton>
           </p>
           <Feedback feedback={feedback} />
-        </section>
+        </div>
       </Show>
     </Dialog>
   );
