@@ -6,7 +6,6 @@
  *   of a cluster.
  */
 
-import { apiLimits } from "../../app/base/server-api.ts";
 import {
   dayMs,
   kb,
@@ -140,7 +139,7 @@ export const limits = {
   /** Undelivered mail per recipient. Receipts, waves and game moves count like letters. */
   mail: {
     /** Messages from all senders together. */
-    mailbox: apiLimits.mailboxSize,
+    mailbox: 500,
     /** Messages from one sender. */
     sender: 50,
     /** Messages from all senders who hold an invitation but are not yet friends. */
