@@ -169,9 +169,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
 
   const readStages = async (): Promise<PollOutcome> => {
     let worst: PollOutcome = "ended";
-    for (const parts of stages) {
-      // A stage may have become wanted during the one before.
-      if (!parts.every(isWanted)) continue;
+    for (const parts of stages.filter((stage) => stage.every(isWanted))) {
       const outcome = await read(parts);
       if (outcome === "failed") return outcome;
       if (outcome === "behind") worst = outcome;

@@ -49,8 +49,8 @@ export function createOwnInteractions({ nara, peers, feeds, go, plaza }: OwnInte
     return hasResponse;
   };
 
-  const fetchFrom = async (ranked: readonly string[], sinceNs = 0n): Promise<boolean> => {
-    const names = ranked.slice(0, maxPeers);
+  const fetchOwnNews = async (sinceNs = 0n): Promise<boolean> => {
+    const names = peers.ranked().slice(0, maxPeers);
     const goNaras = peers.goNaras().filter((name) => names.includes(name));
     const [goResponders, ...outcomes] = await Promise.all([
       go.fetchInteractions(goNaras, [me.name], sinceNs),
@@ -67,25 +67,16 @@ export function createOwnInteractions({ nara, peers, feeds, go, plaza }: OwnInte
      *
      * @param sinceNs from when Go naras are asked, in Unix nanoseconds
      */
-    fetchOwnNews: (sinceNs?: bigint) => fetchFrom(peers.ranked(), sinceNs),
+    fetchOwnNews,
     /** Resolves when this nara knows its own clout. Retries until a neighbour has responded. */
     async fetchOwnClout(): Promise<void> {
       // The neighbours introduce themselves while the hubs supply the keys and most of the events.
-      const introduced = sleep(nara, maxReplyDelayMs);
-      await Promise.race([introduced, feeds.want("own")]);
+      await sleep(nara, maxReplyDelayMs);
       if (peers.primary() !== undefined) await waitAtMost(nara, hubTimeoutMs, feeds.want("own"));
-      if (peers.primary() !== undefined && feeds.hasEnded("own")) {
-        // The hubs have also listed who is online, so only an unreachable neighbour is worth a wait.
-        const reachable = new Set(peers.ranked());
-        if (!peers.online().every((name) => reachable.has(name))) await introduced;
-        await fetchFrom(peers.ranked().filter((name) => !feeds.sources().includes(name)));
-        return;
-      }
-      await introduced;
       // A nara that relies on bootstrap peers waits for its mesh connection instead of using the plaza.
       const hasNoMesh = () =>
         peers.ranked().length === 0 && nara.trust.policy().fetchesWholeHistory;
-      await retry(() => (hasNoMesh() ? fetchOnPlaza() : fetchFrom(peers.ranked())), {
+      await retry(() => (hasNoMesh() ? fetchOnPlaza() : fetchOwnNews()), {
         ...backoff,
         clock: nara,
       });
